@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Parts a DAG between an engine and this node. An engine carries out whatever works on parts of the
  * rows, from the sources on; what needs rows to meet that no exchange brings together, or a secret,
  * or another system, stays here, and so does all that follows it. Sinks always do: their walls,
- * secrets and commits stay as they are.
+ * secrets and commits stay as they are. Files of a storage are copied for the engine by this node.
  */
 final class EngineCut {
 
@@ -34,6 +34,9 @@ final class EngineCut {
 
     /** What parts have seen adds up, but for numbers of distinct values. */
     private static final Set<String> SUMMED = Set.of("row-count", "aggregate", "fresh");
+
+    /** Their datasets are files and nothing else; those of web services may be pages. */
+    private static final Set<String> STORAGES = Set.of("s3", "sftp");
 
     /** Where the parts of the sources' rows come from. */
     private static final String SOURCES = "";
@@ -82,6 +85,17 @@ final class EngineCut {
      * @param from where the parts come from whose rows come to it
      */
     private Optional<String> reason(Node node, Set<String> from) {
+        if (node instanceof Node.Source source && stored(source)) {
+            // The process that copies has the secret, no walls, and the plug-ins of all that moves.
+            boolean foreign =
+                    dag.nodes().stream()
+                            .anyMatch(it ->
+                                    (it instanceof Node.Source || it instanceof Node.Step)
+                                            && needs.foreign(it));
+            return foreign
+                    ? Optional.of("it would be read without walls, beside plug-ins of others")
+                    : rules(source.enforced(), source.contract());
+        }
         Authority authority = dag.authority(node.name());
         if (!authority.secrets().isEmpty()) {
             return Optional.of("its secrets do not travel");
@@ -105,6 +119,12 @@ final class EngineCut {
                         .filter(staying::containsKey)
                         .findFirst()
                         .map(it -> "its rows come from '" + it + "'"));
+    }
+
+    private static boolean stored(Node.Source source) {
+        return RemoteUri.parse(source.uri())
+                .filter(it -> STORAGES.contains(it.scheme()))
+                .isPresent();
     }
 
     private Optional<String> meeting(Node.Step step, Set<String> from) {
@@ -231,12 +251,22 @@ final class EngineCut {
                         .filter(KeyedSteps::contains)
                         .map(it -> "'" + it.name() + "'")
                         .collect(Collectors.joining(", "));
+        String copied =
+                moved.stream()
+                        .filter(it -> it instanceof Node.Source source && stored(source))
+                        .map(it ->
+                                "; this node copies the files of '"
+                                        + it.name()
+                                        + "' to the staging folder, without walls"
+                                        + AuthorityPlanner.given(dag.authority(it.name())))
+                        .collect(Collectors.joining());
         return "engine '"
                 + engine.name()
                 + "' works on parts of the rows, without walls between them"
                 + (keyed.isEmpty() && steps.isEmpty() ? "; no rows are exchanged" : "")
                 + (keyed.isEmpty() ? "" : "; keys are exchanged for " + String.join(", ", keyed))
-                + (steps.isEmpty() ? "" : "; rows are exchanged for " + steps);
+                + (steps.isEmpty() ? "" : "; rows are exchanged for " + steps)
+                + copied;
     }
 
     /** Why steps are not on the engine, beside why they are together. */

@@ -143,9 +143,12 @@ final class PluginResolver {
 
     /** Whether only code of the distribution works in a node, within the standard memory. */
     boolean builtIn(Node node) {
-        return !wantsMemory(node)
-                && of(node).stream()
-                        .allMatch(it -> provider(it).filter(Plugin::builtIn).isPresent());
+        return !wantsMemory(node) && !foreign(node);
+    }
+
+    /** Whether a node needs a plug-in that is not the distribution's. */
+    boolean foreign(Node node) {
+        return of(node).stream().anyMatch(it -> provider(it).filter(Plugin::builtIn).isEmpty());
     }
 
     /** Whether a step looks at one row after the other, and keeps none: only built-in ones say. */

@@ -14,6 +14,7 @@ import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.plugin.Plugin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -151,6 +152,26 @@ final class EngineCutTest {
 
         assertThat(nodes(plan(dag, herd("big"), Pipelines.ALL).orThrow()))
                 .containsExactly(List.of("source-1"), List.of("filter-a"), List.of("sink", "dlq"));
+    }
+
+    /** Why the first source is where it is, if it is in another system. */
+    private static String remote(String scheme, boolean builtIn) {
+        Dag chain = Pipelines.chain(2);
+        List<Node> nodes = new ArrayList<>(chain.nodes());
+        nodes.set(0, new Node.Source("source-1", scheme + "://lake:443/in.csv", "Reading", true));
+        List<Plugin> plugins = new ArrayList<>(BUILT_IN);
+        plugins.add(Pipelines.connecting(scheme).builtIn(builtIn));
+        return plan(Pipelines.dag(chain.contracts(), nodes, chain.edges()), herd("big"), plugins)
+                .orThrow()
+                .sliceOf("source-1")
+                .reason();
+    }
+
+    @Test
+    void filesOfAStorageAreCopiedForItUnlessTheirSecretWouldMeetCodeOfOthers() {
+        assertThat(remote("s3", true)).contains("this node copies the files of 'source-1'");
+        assertThat(remote("s3", false)).contains("stays here: it would be read without walls");
+        assertThat(remote("https", true)).contains("stays here: it reads from another system");
     }
 
     @Test

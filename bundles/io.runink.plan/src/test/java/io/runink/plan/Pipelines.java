@@ -56,6 +56,17 @@ final class Pipelines {
 
     private Pipelines() {}
 
+    /** A plug-in that reads datasets of a scheme. */
+    static Plugin connecting(String scheme) {
+        return new Plugin(
+                "acme." + scheme,
+                "1.0.0",
+                "00",
+                Path.of("acme.jar"),
+                List.of(connector(scheme, "source")),
+                List.of());
+    }
+
     private static ConnectorDescriptor connector(String scheme, String... directions) {
         return new ConnectorDescriptor(
                 scheme, List.of(directions), "io.runink.connector.file", List.of());

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a source: a whole file, or the lines of one from a place on. A part that begins within
@@ -22,6 +23,7 @@ import java.nio.file.Path;
  * @param until the first line of the next part; {@link Long#MAX_VALUE} for the last
  * @param bytes of the part
  * @param alone whether the source has no other part
+ * @param original what the file is a copy of; null for a file of the source itself
  */
 public record SourcePart(
         String source,
@@ -33,7 +35,32 @@ public record SourcePart(
         long line,
         long until,
         long bytes,
-        boolean alone) {
+        boolean alone,
+        @Nullable Original original) {
+
+    /**
+     * A file in a storage.
+     *
+     * @param uri its address
+     * @param name with its folders, which may name columns; empty where a source has no new file,
+     *     and a part without rows stands for it
+     */
+    public record Original(String uri, String name) {}
+
+    /** A part of a file that is no copy. */
+    public SourcePart(
+            String source,
+            int file,
+            String uri,
+            long head,
+            long headLines,
+            long from,
+            long line,
+            long until,
+            long bytes,
+            boolean alone) {
+        this(source, file, uri, head, headLines, from, line, until, bytes, alone, null);
+    }
 
     private static final String AUTHORITY = "://";
 
@@ -45,7 +72,7 @@ public record SourcePart(
     /** The same part, beginning elsewhere. */
     public SourcePart from(long offset, long atLine) {
         return new SourcePart(
-                source, file, uri, head, headLines, offset, atLine, until, bytes, alone);
+                source, file, uri, head, headLines, offset, atLine, until, bytes, alone, original);
     }
 
     /** Its bytes, and those that follow: its last row may end among them. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads files of one format one after the other, each known only once the one before was read: the
- * pages of an answer. Rows of file n have the positions from n times {@link FileSplits#POSITIONS}
+ * pages of an answer. Rows of file n have the positions from n times {@link StoredFiles#POSITIONS}
  * on, as those of all storages.
  */
 public final class FileSequence implements SourceReader {
@@ -71,7 +71,7 @@ public final class FileSequence implements SourceReader {
                 reader = now;
                 count++;
             }
-            long before = (count - 1) * FileSplits.POSITIONS;
+            long before = (count - 1) * StoredFiles.POSITIONS;
             if (now.read(new PartitionRows(batch, columns, before))) {
                 return true;
             }

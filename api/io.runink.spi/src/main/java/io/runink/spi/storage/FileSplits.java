@@ -1,18 +1,14 @@
 package io.runink.spi.storage;
 
-import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
-import io.runink.spi.connector.SplitSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 
 /** The files of a source, listed once, each a split: several are read at a time. */
-final class FileSplits implements SplitSource {
-
-    /** Rows of file n have the positions from n times this on, so that people can read them. */
-    static final long POSITIONS = 1_000_000_000_000L;
+final class FileSplits implements StoredFiles {
 
     private static final String LAG = "1d";
 
@@ -60,43 +56,22 @@ final class FileSplits implements SplitSource {
 
     @Override
     public SourceReader open(int split) {
-        StoredFile file = files.get(split);
-        PartitionColumns columns =
-                new PartitionColumns(context.columns(), Partitions.of(file.name()));
-        StoredInput input = new StoredInput(storage, file);
-        String uri = FileListing.uri(context.uri(), file);
-        return new Reader(
-                context.format().source(uri, input, context.contract(), columns),
-                input,
-                columns,
-                split * POSITIONS);
+        return new StoredRows(context, uri(split), name(split), bytes(split), split * POSITIONS);
     }
 
-    private record Reader(
-            SourceReader reader, StoredInput input, PartitionColumns columns, long before)
-            implements SourceReader {
+    @Override
+    public String uri(int split) {
+        return FileListing.uri(context.uri(), files.get(split));
+    }
 
-        @Override
-        public int batchRows() {
-            return reader.batchRows();
-        }
+    @Override
+    public String name(int split) {
+        return files.get(split).name();
+    }
 
-        @Override
-        public boolean read(RowBatch batch) throws IOException {
-            return reader.read(new PartitionRows(batch, columns, before));
-        }
-
-        @Override
-        public long bytesRead() {
-            return reader.bytesRead();
-        }
-
-        @Override
-        public void close() throws IOException {
-            try (input) {
-                reader.close();
-            }
-        }
+    @Override
+    public InputStream bytes(int split) {
+        return new StoredInput(storage, files.get(split));
     }
 
     @Override

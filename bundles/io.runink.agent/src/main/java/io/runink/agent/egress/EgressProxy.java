@@ -44,9 +44,15 @@ public final class EgressProxy implements AutoCloseable {
         return ends[1];
     }
 
-    /** What a slice's end of the socket is: from level sandbox on it has a network of its own. */
+    /**
+     * What a slice's end of the socket is: from level sandbox on it has a network of its own,
+     * unless it talks to an engine.
+     */
     public Endpoint endpoint(String slice, Plan plan) {
-        return plan.isolation().compareTo(IsolationLevel.SANDBOX) < 0
+        boolean bare =
+                plan.slices().stream()
+                        .anyMatch(it -> it.name().equals(slice) && it.engine() != null);
+        return bare || plan.isolation().compareTo(IsolationLevel.SANDBOX) < 0
                 ? new Endpoint(Endpoint.Role.NETWORK, "", "", "", 0)
                 : new Endpoint(
                         Endpoint.Role.OWN_NETWORK, "", String.join(",", hosts(slice)), "", 0);

@@ -5,17 +5,21 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.plugin.FileFormats;
 import io.runink.api.slice.Claim;
+import io.runink.api.slice.SourcePart;
 import io.runink.slice.host.Grants;
+import io.runink.slice.part.CopyConnector;
 import io.runink.slice.part.SlicePart;
 import io.runink.slice.plugin.SlicePlugins;
 import io.runink.slice.plugin.SlicePlugins.Provided;
 import io.runink.slice.source.PluginFormat;
+import io.runink.slice.source.SourceOpener;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.ConnectorPlugin;
 import io.runink.spi.connector.FileFormat;
 import io.runink.spi.connector.NeededConnector;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SinkContext;
+import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.StagingFile;
 import io.runink.spi.exchange.Exchange;
 import io.runink.spi.secret.Secrets;
@@ -107,6 +111,49 @@ public record SliceContext(
                 sinkFormat(connector, uri, options),
                 needed(connector),
                 staging);
+    }
+
+    /**
+     * What makes the readers of a source.
+     *
+     * @param several whether it has several files, so that no bookmark is of one
+     */
+    public SourceOpener opener(
+            Node.Source node, String uri, SourceColumns columns, boolean several) {
+        Provided<Connector> connector = plugins.connector(scheme(uri));
+        return new SourceOpener(
+                node,
+                dag().contract(node.contract()),
+                connector,
+                settings(connector),
+                secrets(node.name()),
+                network,
+                columns,
+                several ? "" : claim.bookmarks().getOrDefault(node.name(), ""),
+                format(connector, uri, node.options()),
+                needed(connector));
+    }
+
+    /**
+     * The same for the copy of one of its files.
+     *
+     * @param uri of the copy, whose scheme is the format
+     */
+    SourceOpener opener(
+            Node.Source node, String uri, SourceColumns columns, SourcePart.Original original) {
+        String scheme = scheme(uri);
+        return new SourceOpener(
+                node,
+                dag().contract(node.contract()),
+                new Provided<>(
+                        new CopyConnector(scheme, original), plugins.connector(scheme).plugin()),
+                Map.of(),
+                Secrets.NONE,
+                Network.NONE,
+                columns,
+                "",
+                format(scheme, node.options()),
+                Map.of());
     }
 
     /** The connectors that another one works with, by scheme. */

@@ -6,6 +6,7 @@ import io.runink.api.dag.RemoteUri;
 import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.Repairs;
+import io.runink.api.slice.SourcePart;
 import io.runink.slice.batch.RowSchema;
 import io.runink.slice.batch.TextRows;
 import io.runink.slice.deadletter.Rejector;
@@ -18,7 +19,6 @@ import io.runink.slice.pipeline.Counters;
 import io.runink.slice.pipeline.Inlet;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.Stage;
-import io.runink.slice.plugin.SlicePlugins.Provided;
 import io.runink.slice.repair.RepairedRows;
 import io.runink.slice.routing.NodeOutput;
 import io.runink.slice.source.AllColumns;
@@ -33,7 +33,6 @@ import io.runink.slice.source.ValueNormalizer;
 import io.runink.slice.split.SplitBatch;
 import io.runink.slice.split.SplitInlet;
 import io.runink.slice.step.Work.Form;
-import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.SourceColumns;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -200,18 +199,10 @@ record SourceBuilder(
 
     private SourceOpener opener(
             Node.Source node, Endpoint endpoint, SourceColumns columns, boolean several) {
-        Provided<Connector> connector =
-                context.plugins().connector(SliceContext.scheme(endpoint.uri()));
-        return new SourceOpener(
-                node,
-                contract(node),
-                connector,
-                context.settings(connector),
-                context.secrets(node.name()),
-                context.network(),
-                columns,
-                several ? "" : context.claim().bookmarks().getOrDefault(node.name(), ""),
-                context.format(connector, endpoint.uri(), node.options()),
-                context.needed(connector));
+        SlicePart part = context.part();
+        SourcePart.Original original = part == null ? null : part.source().original();
+        return original == null
+                ? context.opener(node, endpoint.uri(), columns, several)
+                : context.opener(node, endpoint.uri(), columns, original);
     }
 }

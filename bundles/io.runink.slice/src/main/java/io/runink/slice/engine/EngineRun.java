@@ -15,6 +15,7 @@ import io.runink.slice.assembly.SliceContext;
 import io.runink.slice.digest.DigestedFiles;
 import io.runink.slice.error.Failures;
 import io.runink.slice.host.Grant;
+import io.runink.slice.host.GrantedSecrets;
 import io.runink.slice.pipeline.SliceWork;
 import io.runink.slice.source.SourceFiles;
 import io.runink.spi.engine.RunnerCommand;
@@ -84,6 +85,7 @@ public final class EngineRun implements SliceWork {
     private void work(Path folder) throws IOException {
         Path own = RuntimeFolder.own();
         Path runtime;
+        StoredCopies copies;
         Path code = folder.resolve("dag.jar");
         try {
             Files.createDirectories(folder.resolve("files"));
@@ -92,6 +94,7 @@ public final class EngineRun implements SliceWork {
             try (InputStream jar = context.grants().of(classes).input()) {
                 Files.copy(jar, code);
             }
+            copies = StoredCopies.of(context, folder);
         } catch (IOException e) {
             throw EngineError.STAGING.exception(
                     "the staging folder '"
@@ -101,6 +104,10 @@ public final class EngineRun implements SliceWork {
                             + "' cannot be used: "
                             + Failures.reason(e),
                     "let this node write there, and make room");
+        }
+        if (context.secrets() instanceof GrantedSecrets secrets) {
+            // Before anything of the engine starts.
+            secrets.close();
         }
         String files = folder.resolve("files").toString();
         List<SourcePart> parts;
@@ -112,7 +119,7 @@ public final class EngineRun implements SliceWork {
                 // It was called off while it connected, when there was no process to end.
                 throw new CancellationException();
             }
-            parts = SourceParts.of(context, engine.parts(), process.slots());
+            parts = SourceParts.of(context, copies, engine.parts(), process.slots());
             answers =
                     new EngineStages(
                                     new EngineTasks(
@@ -123,7 +130,12 @@ public final class EngineRun implements SliceWork {
         }
         PartSums all = new PartSums(claim, answers);
         sums = all;
-        prepared = all.prepared(claim.dag(), inputs(parts), DatasetSums.judge(context, answers));
+        prepared =
+                all.prepared(
+                        claim.dag(),
+                        inputs(parts, copies),
+                        copies.bookmarks(),
+                        DatasetSums.judge(context, answers));
         new EdgeFiles(context, Path.of(files)).relay(answers);
     }
 
@@ -153,7 +165,8 @@ public final class EngineRun implements SliceWork {
     }
 
     /** What was read, as this node sees it. */
-    private List<RunReport.Input> inputs(List<SourcePart> parts) throws IOException {
+    private List<RunReport.Input> inputs(List<SourcePart> parts, StoredCopies copies)
+            throws IOException {
         Map<String, Set<Integer>> read =
                 parts.stream()
                         .collect(
@@ -163,6 +176,11 @@ public final class EngineRun implements SliceWork {
         List<RunReport.Input> inputs = new ArrayList<>();
         for (String name : claim.slice().nodes()) {
             if (!(claim.dag().node(name) instanceof Node.Source)) {
+                continue;
+            }
+            if (copies.has(name)) {
+                // As on the node: reports have no digests of files in other systems.
+                inputs.add(new DigestedFiles(name, Optional::empty).input());
                 continue;
             }
             Endpoint endpoint = context.grants().source(name);

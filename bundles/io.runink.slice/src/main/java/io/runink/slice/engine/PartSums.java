@@ -90,9 +90,14 @@ final class PartSums {
      * often than its budget allows.
      *
      * @param dag with the budgets, which no part knows
+     * @param copied the bookmarks of sources whose copies the parts have read
      * @param datasets what rules over whole datasets say
      */
-    Prepared prepared(Dag dag, List<RunReport.Input> inputs, QualityReport datasets) {
+    Prepared prepared(
+            Dag dag,
+            List<RunReport.Input> inputs,
+            Map<String, String> copied,
+            QualityReport datasets) {
         List<Problem> warnings =
                 each(Prepared::warnings)
                         .filter(it -> !it.code().equals(SliceError.RULE_WARNED.code()))
@@ -114,7 +119,7 @@ final class PartSums {
         SortedMap<String, Long> byRule = new TreeMap<>();
         prepared.forEach(
                 part -> part.byRule().forEach((rule, rows) -> byRule.merge(rule, rows, Long::sum)));
-        SortedMap<String, String> bookmarks = new TreeMap<>();
+        SortedMap<String, String> bookmarks = new TreeMap<>(copied);
         prepared.forEach(part -> bookmarks.putAll(part.bookmarks()));
         return new Prepared(
                 figures(),

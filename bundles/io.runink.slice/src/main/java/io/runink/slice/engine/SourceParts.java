@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Cuts the sources of a slice into parts: files, and lines of files whose format allows it. */
 final class SourceParts {
@@ -42,8 +43,27 @@ final class SourceParts {
         this.context = context;
     }
 
-    /** A file of a source. */
-    private record InputFile(Node.Source source, int index, Path path, long bytes) {}
+    /**
+     * A file of a source.
+     *
+     * @param scheme of the connector that reads it
+     * @param original what it is a copy of; null if it is none
+     */
+    record InputFile(
+            Node.Source source,
+            int index,
+            String scheme,
+            Path path,
+            SourcePart.@Nullable Original original) {
+
+        private long bytes() {
+            try {
+                return Files.size(path);
+            } catch (IOException e) {
+                throw Failures.input(path.toString(), e);
+            }
+        }
+    }
 
     /**
      * The parts of all sources, in the order of their rows.
@@ -51,11 +71,11 @@ final class SourceParts {
      * @param wanted how many; 0 for as many as there are bytes for
      * @param slots how many tasks work at a time
      */
-    static List<SourcePart> of(SliceContext context, int wanted, int slots) {
+    static List<SourcePart> of(SliceContext context, StoredCopies copies, int wanted, int slots) {
         List<InputFile> files = new ArrayList<>();
         for (String name : context.claim().slice().nodes()) {
             if (context.claim().dag().node(name) instanceof Node.Source source) {
-                files.addAll(files(context, source));
+                files.addAll(copies.has(name) ? copies.files(name) : files(context, source));
             }
         }
         long bytes = files.stream().mapToLong(InputFile::bytes).sum();
@@ -83,20 +103,17 @@ final class SourceParts {
         String uri = context.grants().source(source.name()).uri();
         Path path = DatasetUri.file(uri).orElseThrow().path();
         List<InputFile> files = new ArrayList<>();
-        try {
-            for (Path file : DatasetFiles.of(path)) {
-                files.add(new InputFile(source, files.size(), file, Files.size(file)));
-            }
-        } catch (IOException e) {
-            throw Failures.input(uri, e);
+        for (Path file : DatasetFiles.of(path)) {
+            files.add(new InputFile(source, files.size(), SliceContext.scheme(uri), file, null));
         }
         return files;
     }
 
     private void cut(InputFile file, int wanted, boolean alone) throws IOException {
-        String scheme = SliceContext.scheme(context.grants().source(file.source().name()).uri());
-        String uri = scheme + "://" + file.path();
-        long second = wanted == 1 ? 0 : secondRow(file, scheme, uri);
+        String uri = file.scheme() + "://" + file.path();
+        SourcePart.Original original = file.original();
+        // The ending of a name may tell how to read it.
+        long second = wanted == 1 ? 0 : secondRow(file, original == null ? uri : original.uri());
         List<FileCut> cuts =
                 second == 0
                         ? List.of(FileCut.BEGINNING)
@@ -118,13 +135,14 @@ final class SourceParts {
                             from.line(),
                             last ? Long.MAX_VALUE : cuts.get(i + 1).line(),
                             (last ? file.bytes() : cuts.get(i + 1).offset()) - from.offset(),
-                            alone && cuts.size() == 1));
+                            alone && cuts.size() == 1,
+                            original));
         }
     }
 
     /** The line of a file's second row; 0 if the file is best read as one. */
-    private long secondRow(InputFile file, String scheme, String uri) throws IOException {
-        Provided<Connector> connector = context.plugins().connector(scheme);
+    private long secondRow(InputFile file, String uri) throws IOException {
+        Provided<Connector> connector = context.plugins().connector(file.scheme());
         byte[] beginning;
         try (InputStream input = Files.newInputStream(file.path())) {
             beginning = input.readNBytes(LOOKED_AT);

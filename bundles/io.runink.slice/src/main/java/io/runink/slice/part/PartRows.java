@@ -4,6 +4,7 @@ import io.runink.api.slice.SourcePart;
 import io.runink.slice.source.SourceBatch;
 import io.runink.spi.connector.Extent;
 import io.runink.spi.connector.Malformation;
+import io.runink.spi.storage.StoredFiles;
 import java.io.IOException;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -18,12 +19,17 @@ public final class PartRows implements SourceBatch {
     private final SlicePart slice;
     private final SourcePart part;
     private final SourceBatch rows;
+
+    /** Rows of a storage say their file by their position, as they do on a node. */
+    private final long before;
+
     private boolean skips;
 
     public PartRows(SlicePart slice, SourceBatch rows) {
         this.slice = slice;
         this.part = slice.source();
         this.rows = rows;
+        this.before = part.original() == null ? 0 : part.file() * StoredFiles.POSITIONS;
     }
 
     /** The line in the file of what the reader calls so. */
@@ -53,13 +59,13 @@ public final class PartRows implements SourceBatch {
 
     @Override
     public void file(int index, int most) {
-        rows.file(part.file(), most);
+        rows.file(part.original() == null ? part.file() : 0, most);
     }
 
     @Override
     public void begin(long read) {
         if (!skips(read)) {
-            rows.begin(line(read));
+            rows.begin(before + line(read));
         }
     }
 
@@ -109,7 +115,7 @@ public final class PartRows implements SourceBatch {
     public void malformed(
             long read, Malformation malformation, String found, byte[] raw, int length) {
         if (!skips(read)) {
-            rows.malformed(line(read), malformation, found, raw, length);
+            rows.malformed(before + line(read), malformation, found, raw, length);
         }
     }
 
@@ -118,7 +124,8 @@ public final class PartRows implements SourceBatch {
         if (!skips(extent.line())) {
             long more = part.from() == 0 ? 0 : part.from() - part.head();
             rows.malformed(
-                    new Extent(line(extent.line()), extent.from() + more, extent.to() + more),
+                    new Extent(
+                            before + line(extent.line()), extent.from() + more, extent.to() + more),
                     malformation,
                     found,
                     raw);

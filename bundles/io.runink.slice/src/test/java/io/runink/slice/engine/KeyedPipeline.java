@@ -247,14 +247,19 @@ final class KeyedPipeline {
                     new EngineStages(
                                     new EngineTasks(runner, "", written, code.toString()),
                                     EngineDag.withoutBudgets(context.claim()))
-                            .run(SourceParts.of(context, parts, 2));
+                            .run(
+                                    SourceParts.of(
+                                            context,
+                                            StoredCopies.of(context, code.resolveSibling("")),
+                                            parts,
+                                            2));
             left.replaceAll((edge, _) ->
                     answers.stream()
                             .flatMap(it -> Stream.ofNullable(it.edges().get(edge)))
                             .toList());
             return outcome(
                     new PartSums(context.claim(), answers)
-                            .prepared(dag, List.of(), new QualityReport()),
+                            .prepared(dag, List.of(), Map.of(), new QualityReport()),
                     left);
         }
     }

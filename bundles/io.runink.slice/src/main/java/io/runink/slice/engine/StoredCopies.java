@@ -1,0 +1,176 @@
+package io.runink.slice.engine;
+
+import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.slice.SourcePart;
+import io.runink.slice.assembly.SliceContext;
+import io.runink.slice.error.Failures;
+import io.runink.slice.source.SourceOpener;
+import io.runink.spi.connector.SourceColumns;
+import io.runink.spi.connector.SplitSource;
+import io.runink.spi.storage.StoredFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Copies the files of sources in a storage to the staging folder, where tasks read them. So no
+ * secret of the storage leaves this node, and a task that is repeated reads the same bytes.
+ */
+final class StoredCopies {
+
+    /** As many as a source on the node reads at a time. */
+    private static final int TOGETHER = 4;
+
+    private static final int BUFFER_BYTES = 1 << 20;
+
+    private final SliceContext context;
+    private final Path folder;
+    private final Map<String, List<SourceParts.InputFile>> files = new HashMap<>();
+    private final Map<String, String> bookmarks = new HashMap<>();
+
+    private StoredCopies(SliceContext context, Path folder) {
+        this.context = context;
+        this.folder = folder;
+    }
+
+    /** Copies those of all sources of a slice into a folder of its run. */
+    static StoredCopies of(SliceContext context, Path folder) throws IOException {
+        StoredCopies copies = new StoredCopies(context, folder);
+        for (String name : context.claim().slice().nodes()) {
+            if (context.claim().dag().node(name) instanceof Node.Source source) {
+                String uri = context.grants().source(name).uri();
+                if (RemoteUri.parse(uri).isPresent()) {
+                    copies.copy(source, uri);
+                }
+            }
+        }
+        return copies;
+    }
+
+    /** Whether a source is in a storage. */
+    boolean has(String source) {
+        return files.containsKey(source);
+    }
+
+    /** The copies of such a source, in the order of their rows; one at least. */
+    List<SourceParts.InputFile> files(String source) {
+        return Objects.requireNonNull(files.get(source));
+    }
+
+    /** By source, where the next run reads on. */
+    Map<String, String> bookmarks() {
+        return bookmarks;
+    }
+
+    private void copy(Node.Source source, String uri) throws IOException {
+        SourceColumns columns = SourceColumns.of(context.claim().dag().contract(source.contract()));
+        SourceOpener opener = context.opener(source, uri, columns, false);
+        try (StoredFiles stored = listed(opener, uri)) {
+            List<SourceParts.InputFile> copies = new ArrayList<>();
+            List<Callable<Long>> work = new ArrayList<>();
+            for (int i = 0; i < stored.splits(); i++) {
+                int split = i;
+                SourcePart.Original original =
+                        new SourcePart.Original(stored.uri(i), stored.name(i));
+                SourceParts.InputFile copy = file(opener, i, original);
+                copies.add(copy);
+                work.add(() -> copy(stored, split, copy.path()));
+            }
+            together(work);
+            if (copies.isEmpty()) {
+                // Rules over the whole dataset, and steps behind it, still have to answer.
+                copies.add(file(opener, 0, new SourcePart.Original(uri, "")));
+                Files.createFile(copies.getFirst().path());
+            }
+            files.put(source.name(), copies);
+            bookmarks.putAll(opener.bookmarks(uri, stored.bookmark()));
+        }
+    }
+
+    private SourceParts.InputFile file(
+            SourceOpener opener, int index, SourcePart.Original original) {
+        // Not by its own name: that is a stranger's text.
+        int node = context.claim().dag().nodes().indexOf(opener.node());
+        Path path = folder.resolve("source-" + node + "-" + index);
+        return new SourceParts.InputFile(
+                opener.node(), index, opener.format().scheme(), path, original);
+    }
+
+    private static StoredFiles listed(SourceOpener opener, String uri) {
+        SplitSource splits;
+        try {
+            splits =
+                    opener.connector()
+                            .service()
+                            .splits(opener.context(uri, InputStream.nullInputStream()))
+                            .orElse(null);
+        } catch (IOException | RuntimeException e) {
+            throw Failures.remoteInput(uri, e);
+        }
+        if (splits instanceof StoredFiles stored) {
+            return stored;
+        }
+        throw Failures.connector(uri, "lists no files", "one of a storage");
+    }
+
+    /** What the storage throws is coded; what is left is of the staging folder. */
+    private static long copy(StoredFiles stored, int split, Path to) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long bytes = 0;
+        try (InputStream input = stored.bytes(split);
+                OutputStream output = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW)) {
+            String uri = stored.uri(split);
+            for (int count = read(input, buffer, uri);
+                    count >= 0;
+                    count = read(input, buffer, uri)) {
+                output.write(buffer, 0, count);
+                bytes += count;
+            }
+        }
+        return bytes;
+    }
+
+    private static int read(InputStream input, byte[] buffer, String uri) {
+        try {
+            return input.read(buffer);
+        } catch (IOException | RuntimeException e) {
+            throw Failures.remoteInput(uri, e);
+        }
+    }
+
+    private static void together(List<Callable<Long>> work) throws IOException {
+        try (ExecutorService threads =
+                Executors.newFixedThreadPool(
+                        TOGETHER, Thread.ofPlatform().name("runink-copy-", 1).daemon().factory())) {
+            try {
+                for (Future<Long> copied : work.stream().map(threads::submit).toList()) {
+                    copied.get();
+                }
+            } finally {
+                threads.shutdownNow();
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException staging) {
+                throw staging;
+            }
+            throw Failures.rethrown(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+}
