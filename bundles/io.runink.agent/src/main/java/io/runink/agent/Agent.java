@@ -7,13 +7,12 @@ import io.runink.agent.commit.KeptQueues;
 import io.runink.agent.commit.PatientBarn;
 import io.runink.agent.commit.Recovery;
 import io.runink.agent.commit.SinkFinisher;
+import io.runink.agent.commit.SpoiledOutputs;
 import io.runink.agent.commit.UndoLog;
 import io.runink.agent.depot.RunCopies;
-import io.runink.agent.error.AgentError;
 import io.runink.agent.grant.ScratchSpace;
 import io.runink.agent.output.OutputLocks;
 import io.runink.agent.output.RelocatedHome;
-import io.runink.agent.output.StagedFiles;
 import io.runink.agent.report.RunEventPublisher;
 import io.runink.agent.run.AssignedDags;
 import io.runink.agent.run.RunContext;
@@ -68,6 +67,7 @@ final class Agent implements RunMonitor, AutoCloseable {
     private final AssignedDags dags;
     private final RunCopies copies;
     private final RunContext context;
+    private final GuestRuns guests;
     private final RunEventPublisher events;
     private final Clock clock;
     private final OutputLocks locks = new OutputLocks();
@@ -109,6 +109,7 @@ final class Agent implements RunMonitor, AutoCloseable {
                         undo,
                         kernel.home(),
                         clock);
+        this.guests = new GuestRuns(this.dags, context);
     }
 
     /** Recovers the runs that an earlier agent left open, then watches the Barn. */
@@ -188,13 +189,14 @@ final class Agent implements RunMonitor, AutoCloseable {
 
     private void onChange(BarnRecord record) {
         copies.follow(record);
+        guests.follow(record);
         switch (record) {
             case BarnRecord.Assigned it -> start(it.assignment(), () -> supervise(it.assignment()));
             case BarnRecord.RunReleased it -> released(it.run());
             case BarnRecord.RunCancelling it -> context.cancellations().cancel(it.run());
-            // Its supervisor finds that another attempt has the run.
-            case BarnRecord.RunRequeued it when it.node().equals(name) ->
-                    context.cancellations().cancel(it.run());
+            // Its supervisor finds that another attempt has the run. The node that was lost may
+            // be one with guests.
+            case BarnRecord.RunRequeued it -> context.cancellations().cancel(it.run());
             case BarnRecord.RunMoved it when it.node().equals(name) -> released(it.run());
             // Somebody else may have ended it, such as who forgot this node while it was cut off.
             case BarnRecord.RunEnded it -> {
@@ -221,6 +223,7 @@ final class Agent implements RunMonitor, AutoCloseable {
     /** The watch was compacted while this node was cut off, so assignments may have been missed. */
     private void catchUp(BarnImage image) {
         copies.follow(image);
+        guests.follow(image);
         image.automation().cancelling().keySet().forEach(context.cancellations()::cancel);
         supervisors.forEach((run, supervisor) -> {
             if (!supervisor.holds(image)) {
@@ -365,27 +368,7 @@ final class Agent implements RunMonitor, AutoCloseable {
     @Override
     public List<Problem> spoiled(RunRecord held) {
         Assignment assignment = barn.image().assignments().get(held.run());
-        List<RunRecord.Publication> staged = recovery().publications(held, assignment);
-        if (staged.size() < held.publications().size()) {
-            return List.of(
-                    AgentError.STAGED_CHANGED.problem(
-                            "run '"
-                                    + held.run()
-                                    + "' staged files outside of its workspace, and they belong to"
-                                    + " the home that this one was copied from",
-                            "publish it there; here, discard it with 'runi runs discard "
-                                    + held.run()
-                                    + "'"));
-        }
-        List<RunRecord.Publication> files = staged.stream().filter(it -> !it.remote()).toList();
-        return StagedFiles.changed(files).stream()
-                .map(file ->
-                        AgentError.STAGED_CHANGED.problem(
-                                "'" + file + "' is not what run '" + held.run() + "' staged",
-                                "discard the run with 'runi runs discard "
-                                        + held.run()
-                                        + "', then run it again"))
-                .toList();
+        return SpoiledOutputs.of(held, recovery().publications(held, assignment));
     }
 
     /** Stops watching. Running runs are stopped; recovery at the next start ends them as failed. */
@@ -394,6 +377,7 @@ final class Agent implements RunMonitor, AutoCloseable {
         if (watch != null) {
             watch.close();
         }
+        guests.close();
         threads.close();
     }
 }

@@ -4,6 +4,8 @@ import io.runink.agent.depot.Depot;
 import io.runink.agent.depot.SecretCopies;
 import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.run.RunServices;
+import io.runink.agent.wire.WireResponder;
+import io.runink.agent.wire.Wires;
 import io.runink.api.barn.Barn;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.DagCompiler;
@@ -62,7 +64,8 @@ public final class AgentComponent implements RunMonitor {
             @Reference DagCompiler dags,
             @Reference Plugins plugins,
             @Reference SlicePoolComponent pool,
-            @Reference NodeSettings settings) {
+            @Reference NodeSettings settings,
+            @Reference WireResponder streams) {
         this.barn = barn;
         this.depot = new Depot(kernel.home(), () -> link, settings::buildMebibytes);
         this.copies = new SecretCopies(barn.node(), () -> link, () -> sealer);
@@ -77,7 +80,8 @@ public final class AgentComponent implements RunMonitor {
                                 pool.warm(),
                                 pool.commands(),
                                 SealedRepairs.of(kernel.home(), () -> sealer),
-                                depot),
+                                depot,
+                                new Wires(streams, () -> link)),
                         events,
                         Clock.systemUTC());
     }

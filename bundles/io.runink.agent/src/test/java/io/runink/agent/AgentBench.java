@@ -9,6 +9,8 @@ import io.runink.agent.slice.ScriptedSlice;
 import io.runink.agent.slice.ScriptedStore;
 import io.runink.agent.slice.SliceLauncher;
 import io.runink.agent.slice.WarmPool;
+import io.runink.agent.wire.WireResponder;
+import io.runink.agent.wire.Wires;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnRecord;
@@ -142,7 +144,8 @@ public final class AgentBench implements AutoCloseable {
                         pool,
                         new CommandLauncher(kernel(), new ScriptedLauncher()),
                         SealedRepairs.of(folder, () -> null),
-                        new Depot(folder.resolve("home"), () -> null, () -> 0)),
+                        new Depot(folder.resolve("home"), () -> null, () -> 0),
+                        new Wires(new WireResponder(), () -> null)),
                 List.of(new Listener()),
                 Clock.systemUTC());
     }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -118,7 +119,13 @@ final class Dispatcher {
         List<BarnCommand> commands = new ArrayList<>();
         for (QueuedRun run : decision.placements()) {
             NodeState node = Objects.requireNonNull(image.nodes().get(run.assignment().agent()));
-            commands.add(new BarnCommand.PlaceRun(run.run(), NodeFit.capacity(node.offer()), now));
+            SortedMap<String, String> guests = run.assignment().guests();
+            commands.add(
+                    new BarnCommand.PlaceRun(
+                            run.run(),
+                            NodeFit.capacity(node.offer()),
+                            now,
+                            guests.isEmpty() ? null : guests));
         }
         for (QueueScheduler.Stop stop : decision.stops()) {
             Assignment placed = image.assignments().get(stop.run());

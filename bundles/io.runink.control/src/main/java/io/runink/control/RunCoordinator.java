@@ -205,7 +205,7 @@ final class RunCoordinator implements Runs {
         String run = RunIds.next(started, random);
         try (RunEnd end = new RunEnd(store, run, true)) {
             BarnImage image = store.image();
-            Assignment placed = planner.placed(planned, run, store, image, image.running());
+            Assignment placed = planner.placedWhole(planned, run, store, image);
             asCaller(store).submit(planned.opened(run, started).withoutOrigin());
             store.submit(new BarnCommand.Assign(placed));
             return await(end, store, listener);

@@ -21,12 +21,15 @@ import io.runink.api.plan.ClusterImage;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.RowReplay;
+import io.runink.api.plan.Usage;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Reach;
 import io.runink.api.run.RunRequest;
+import io.runink.api.run.SlicePool;
 import io.runink.control.error.ControlError;
 import io.runink.control.node.NodeCapacity;
+import io.runink.control.node.PortableSlices;
 import io.runink.control.partition.PartitionFiller;
 import java.io.IOException;
 import java.time.Clock;
@@ -38,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks requests and plans them for the herd that they run for. */
 final class RunPlanner {
+
+    private static final AgentCapacity UNBOUNDED =
+            new AgentCapacity("all nodes", Long.MAX_VALUE, Integer.MAX_VALUE);
 
     private final RunCoordinator.Services services;
     private final PluginLock plugins;
@@ -122,28 +128,51 @@ final class RunPlanner {
 
     /**
      * What the Barn keeps to place a plan, as asked of this node. Refused if no node could hold it
-     * beside these runs.
+     * beside these runs, nor several together.
      */
     Assignment placed(
             PlannedRun planned, String run, Barn store, BarnImage image, List<Assignment> running) {
-        List<AgentCapacity> nodes =
-                image.nodes().values().stream()
-                        .filter(it -> it.status() != NodeState.Status.LOST)
-                        .map(it -> NodeCapacity.of(it.offer()))
-                        .toList();
+        List<AgentCapacity> nodes = capacities(store, image);
+        Usage need = Usage.of(planned.plan());
+        if (nodes.stream().noneMatch(it -> need.fitsIn(Usage.capacity(it)))) {
+            Reach reach = reach(planned, image, store.node());
+            if (reach != null
+                    && PortableSlices.fit(planned.plan(), reach, image.nodes().values())) {
+                // Only the quota is left to refuse it: for room on several nodes it waits.
+                return placed(planned, run, store, List.of(UNBOUNDED), running);
+            }
+        }
+        return placed(planned, run, store, nodes, running);
+    }
+
+    /** The same for a run that does not wait in the queue, and so works on one node. */
+    Assignment placedWhole(PlannedRun planned, String run, Barn store, BarnImage image) {
+        return placed(planned, run, store, capacities(store, image), image.running());
+    }
+
+    private Assignment placed(
+            PlannedRun planned,
+            String run,
+            Barn store,
+            List<AgentCapacity> nodes,
+            List<Assignment> running) {
         return planned.complete(
                 services.scheduler()
                         .schedule(
                                 run,
                                 planned.plan(),
-                                new ClusterImage(
-                                        nodes.isEmpty()
-                                                ? List.of(NodeCapacity.of(store.node()))
-                                                : nodes,
-                                        planned.herd(),
-                                        running))
+                                new ClusterImage(nodes, planned.herd(), running))
                         .orThrow()
                         .placedOn(store.node()));
+    }
+
+    private static List<AgentCapacity> capacities(Barn store, BarnImage image) {
+        List<AgentCapacity> nodes =
+                image.nodes().values().stream()
+                        .filter(it -> it.status() != NodeState.Status.LOST)
+                        .map(it -> NodeCapacity.of(it.offer()))
+                        .toList();
+        return nodes.isEmpty() ? List.of(NodeCapacity.of(store.node())) : nodes;
     }
 
     private PlannedRun plan(RunRequest request, SortedMap<String, String> uris, Herd herd) {
@@ -171,7 +200,10 @@ final class RunPlanner {
 
     /** Starts slices while the Barn opens, with the plan that the run will most likely have. */
     private void prepare(RunRequest request, SortedMap<String, String> uris) {
-        if (!plugins.pinned(request).isEmpty() || !request.engine().isEmpty()) {
+        if (!plugins.pinned(request).isEmpty()
+                || !request.engine().isEmpty()
+                // How its slices compile depends on its last run, which is in the Barn.
+                || SlicePool.readsUnknownAmount(request.archive().dag(), uris)) {
             return;
         }
         IsolationLevel asked = request.isolation();

@@ -18,6 +18,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.api.run.Standing;
+import io.runink.control.node.PortableSlices;
 import io.runink.control.node.SharedFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +28,10 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,18 +64,43 @@ final class RunReach {
                     .map(it -> SharedFolders.storage(it, workspace, node))
                     .ifPresent(storages::add);
         }
+        Set<String> inWorkspace = new HashSet<>();
         for (SlicePlan slice : planned.plan().slices()) {
             SlicePlan.Command command = slice.command();
             if (command != null && !copied(command, planned, workspace, kept, storages)) {
+                inWorkspace.add(slice.name());
                 storages.add(SharedFolders.storage(workspace.resolve("any"), workspace, node));
             }
         }
         // Secrets of a run that no other node can take stay here.
         boolean stays = storages.contains(NodeOffer.own(node)) || bound(planned);
-        if (stays || !sealed(planned, image, node, storages)) {
+        boolean sealed = !stays && sealed(planned, image, node, storages);
+        if (!sealed) {
             storages.add(NodeOffer.own(node));
         }
-        return new Reach(storages, outside(planned));
+        if (bound(planned)
+                || !PortableSlices.wanted(planned.plan(), storages, image.nodes().values(), node)) {
+            return new Reach(storages, outside(planned));
+        }
+        return new Reach(
+                storages,
+                outside(planned),
+                0,
+                PortableSlices.of(
+                        planned.plan(),
+                        request.archive().dag(),
+                        it ->
+                                !inWorkspace.contains(it.name())
+                                        && (sealed || inVault(it, planned, image))));
+    }
+
+    /** Whether every node has the secrets of a slice as it is. */
+    private static boolean inVault(SlicePlan slice, PlannedRun planned, BarnImage image) {
+        Dag dag = planned.request().archive().dag();
+        return slice.nodes().stream()
+                .flatMap(it -> dag.authority(it).secrets().stream())
+                .allMatch(it ->
+                        image.governance().vault(planned.herd().name()).secrets().containsKey(it));
     }
 
     /**

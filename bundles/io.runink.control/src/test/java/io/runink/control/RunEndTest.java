@@ -8,6 +8,7 @@ import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.barn.Retry;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -38,7 +39,7 @@ final class RunEndTest {
                             "r1",
                             RunStatus.FAILED,
                             Samples.report("r1", RunStatus.FAILED),
-                            new BarnCommand.Retry("r2", Samples.START)));
+                            new Retry("r2", Samples.START)));
             barn.submit(new BarnCommand.PlaceRun("r2", NODE));
             barn.submit(Samples.end("r2", RunStatus.COMPLETED));
 

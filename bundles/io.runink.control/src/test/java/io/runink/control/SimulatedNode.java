@@ -4,6 +4,7 @@ import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Retry;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeOffer;
 import io.runink.api.node.NodeState;
@@ -282,7 +283,7 @@ final class SimulatedNode implements Barn {
                             run,
                             RunStatus.FAILED,
                             Samples.report(run, RunStatus.FAILED),
-                            new BarnCommand.Retry(run + "+", now().plusSeconds(10)),
+                            new Retry(run + "+", now().plusSeconds(10)),
                             assignment.token()));
             leave(attempt);
             return;

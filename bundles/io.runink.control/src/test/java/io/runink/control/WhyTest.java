@@ -3,6 +3,7 @@ package io.runink.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.barn.Retry;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
@@ -141,7 +142,7 @@ final class WhyTest {
                                             "r1",
                                             RunStatus.FAILED,
                                             Samples.report("r1", RunStatus.FAILED),
-                                            new BarnCommand.Retry("w", NOW.plusSeconds(60))));
+                                            new Retry("w", NOW.plusSeconds(60))));
                         },
                         Cause.TOO_EARLY,
                         "attempt 2 follows that of run 'r1' at 2026-01-01T01:01:00Z",

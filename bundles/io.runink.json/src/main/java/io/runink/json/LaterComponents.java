@@ -12,12 +12,14 @@ import io.runink.api.barn.Governance;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.Placement;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.QueuedRun;
+import io.runink.api.run.Reach;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -36,7 +38,9 @@ final class LaterComponents extends NopAnnotationIntrospector {
 
     private static final Map<Class<?>, Set<String>> NAMES =
             Map.ofEntries(
-                    Map.entry(Assignment.class, Set.of("access", "again", "partition", "replay")),
+                    Map.entry(
+                            Assignment.class,
+                            Set.of("access", "again", "partition", "replay", "guests")),
                     Map.entry(RunOrigin.class, Set.of("replay", "engine")),
                     Map.entry(RunRecord.class, Set.of("origin")),
                     Map.entry(RunReport.class, Set.of("inputs", "balance")),
@@ -54,6 +58,9 @@ final class LaterComponents extends NopAnnotationIntrospector {
                     Map.entry(Plan.class, Set.of("demands")),
                     Map.entry(SlicePlan.class, Set.of("demands", "engine")),
                     Map.entry(QueuedRun.class, Set.of("reach", "standing")),
+                    Map.entry(Reach.class, Set.of("portable")),
+                    Map.entry(BarnCommand.PlaceRun.class, Set.of("guests")),
+                    Map.entry(Placement.class, Set.of("near")),
                     Map.entry(Governance.class, Set.of("sessions")),
                     Map.entry(Deployment.class, Set.of("engine")),
                     Map.entry(Principal.class, Set.of("groups")));

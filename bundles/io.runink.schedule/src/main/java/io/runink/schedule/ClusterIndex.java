@@ -3,7 +3,6 @@ package io.runink.schedule;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.NodeState;
 import io.runink.api.plan.Assignment;
-import io.runink.api.plan.Usage;
 import io.runink.api.run.QueueScheduler.View;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunRecord;
@@ -172,13 +171,12 @@ final class ClusterIndex {
         }
         Standing standing = queued == null ? Standing.NONE : Standing.of(queued);
         start(
-                new Working(
+                Working.of(
                         assignment,
                         queued,
                         stopping,
                         herd(assignment.plan().herd()),
-                        Usage.of(assignment.plan()),
-                        nodes.number(assignment.agent()),
+                        nodes,
                         stopping ? 0 : Working.endOf(standing.placed(), standing.timeoutMillis())));
     }
 
@@ -186,6 +184,10 @@ final class ClusterIndex {
         working.put(run.run(), run);
         run.herd().start(run);
         nodes.start(run);
+        for (Working guest : run.guests()) {
+            run.herd().start(guest);
+            nodes.start(guest);
+        }
         backfills += run.backfill() ? 1 : 0;
     }
 
@@ -193,6 +195,10 @@ final class ClusterIndex {
         working.remove(run.run());
         run.herd().end(run);
         nodes.end(run);
+        for (Working guest : run.guests()) {
+            run.herd().end(guest);
+            nodes.end(guest);
+        }
         backfills -= run.backfill() ? 1 : 0;
     }
 

@@ -14,12 +14,10 @@ import io.runink.api.run.WaitReason.Cause;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -29,13 +27,10 @@ import java.util.stream.IntStream;
 final class Explanation {
 
     /** Changes that are tried of one kind: a person who asks does not wait for more. */
-    private static final int TRIED_MAX = 64;
+    static final int TRIED_MAX = 64;
 
     /** Nodes, or runs, that a message names. */
-    private static final int NAMED_MAX = 4;
-
-    private static final Comparator<Working> FIRST_TO_END =
-            Comparator.comparingLong(Working::ends).thenComparing(Working::run);
+    static final int NAMED_MAX = 4;
 
     private final ClusterIndex index;
     private final NodeTable nodes;
@@ -82,13 +77,17 @@ final class Explanation {
         if (known == null) {
             return new WaitReason(Cause.QUOTA, "its herd is not registered here", "");
         }
-        if (IntStream.range(0, nodes.size()).noneMatch(it -> nodes.everFits(those, it))) {
+        if (!GangSearch.everFits(nodes, those)) {
             return noNode();
         }
         if (!herd.fits(need, Usage.NONE)) {
             return quota(known);
         }
-        return nodes.fits(those) ? othersFirst(decision) : noRoom(those);
+        if (GangSearch.fits(nodes, those)) {
+            return othersFirst(decision);
+        }
+        GangSearch gang = GangSearch.of(nodes, those);
+        return gang == null ? noRoom(those) : noRoom(gang);
     }
 
     private boolean places(Decision decision) {
@@ -116,8 +115,8 @@ final class Explanation {
     private WaitReason noNode() {
         List<NodeChange> changes =
                 IntStream.range(0, nodes.size())
-                        .mapToObj(it -> NodeChange.of(run, waiting.lock(), nodes.state(it)))
-                        .flatMap(Optional::stream)
+                        .mapToObj(nodes::state)
+                        .flatMap(it -> NodeChange.all(run, waiting.lock(), it))
                         .sorted(NodeChange.ORDER)
                         .toList();
         String change =
@@ -127,7 +126,8 @@ final class Explanation {
                         .findFirst()
                         .map(it -> "it would start now if " + it.words())
                         .orElse("");
-        IntStream order = changes.stream().mapToInt(it -> nodes.number(it.node().name()));
+        IntStream order =
+                changes.stream().mapToInt(it -> nodes.number(it.node().name())).distinct();
         return new WaitReason(
                 Cause.NO_NODE,
                 "no node can take this run, which needs %s: %s"
@@ -283,62 +283,21 @@ final class Explanation {
         return starts;
     }
 
-    /** The run at work whose end would do, or the few on one node. */
+    /** The runs at work whose end would do. */
     private String ending() {
-        List<Working> all =
-                index.working().stream()
-                        .filter(it -> it.node() != NodeTable.NOWHERE)
-                        .filter(it -> those().nodes().has(it.node()))
-                        .sorted(FIRST_TO_END)
-                        .limit(TRIED_MAX)
-                        .toList();
-        for (Working one : all) {
-            if (startsAfter(List.of(one))) {
-                return "it would start now if run '" + one.run() + "' ended";
-            }
-        }
-        return all.stream()
-                .map(Working::node)
-                .distinct()
-                .limit(NAMED_MAX)
-                .map(this::endingOn)
-                .filter(it -> !it.isEmpty())
-                .min(Comparator.comparingInt(List::size))
-                .map(some ->
-                        some.stream()
-                                .map(Working::run)
-                                .collect(
-                                        Collectors.joining(
-                                                "', '", "it would start now if runs '", "' ended")))
-                .orElse("");
+        GangSearch gang = GangSearch.of(nodes, those());
+        EndingRuns runs = new EndingRuns(index, this::starts);
+        return gang == null ? runs.on(those().nodes()::has) : runs.onSeveral(gang::suits);
     }
 
-    /** Those on a node whose end would do, without one that need not end; none if too many. */
-    private List<Working> endingOn(int node) {
-        List<Working> some = new ArrayList<>();
-        for (Working it : nodes.working(node).stream().sorted(FIRST_TO_END).toList()) {
-            some.add(it);
-            if (startsAfter(some)) {
-                for (Working one : List.copyOf(some)) {
-                    some.remove(one);
-                    if (!startsAfter(some)) {
-                        some.add(one);
-                    }
-                }
-                return some;
-            }
-            if (some.size() == NAMED_MAX) {
-                break;
-            }
-        }
-        return List.of();
-    }
-
-    private boolean startsAfter(List<Working> ended) {
-        ended.forEach(index::end);
-        boolean starts = starts();
-        ended.forEach(index::start);
-        return starts;
+    private WaitReason noRoom(GangSearch gang) {
+        return new WaitReason(
+                Cause.NO_ROOM,
+                "no node can hold this run, which needs "
+                        + need.text(false)
+                        + ", and its slices start on several at once or not at all: "
+                        + named(IntStream.range(0, nodes.size()).filter(gang::suits), this::inUse),
+                ending());
     }
 
     private WaitReason noRoom(RunClass those) {

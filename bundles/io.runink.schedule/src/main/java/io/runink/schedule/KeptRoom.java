@@ -1,12 +1,15 @@
 package io.runink.schedule;
 
+import io.runink.api.plan.Gang;
 import io.runink.api.plan.Resources;
+import io.runink.api.plan.Usage;
 import io.runink.api.run.QueueScheduler.Reservation;
 import io.runink.api.run.QueuedRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +86,18 @@ final class KeptRoom {
      * would take a node that might be it: most who start do not, on a large cluster.
      */
     void keepSome(RunClass those) {
-        pending.add(those);
+        GangSearch gang = GangSearch.of(nodes, those);
+        if (gang == null) {
+            pending.add(those);
+            return;
+        }
+        // Those that wait longer choose first.
+        keepAll();
+        gang.ever(closed)
+                .map(Gang.Layout::shares)
+                .orElseGet(TreeMap::new)
+                .forEach((node, share) ->
+                        keep(those.turn(), foreseen(those, nodes.number(node), share)));
     }
 
     /** Decides where room is kept if that could be a node; false if it is decided already. */
@@ -134,14 +148,14 @@ final class KeptRoom {
     private void keep(RunClass those) {
         candidates(those)
                 .filter(it -> isOpen(it) && !nodes.meets(those, it))
-                .mapToObj(it -> foreseen(those, it))
+                .mapToObj(it -> foreseen(those, it, those.room()))
                 .min(Slot.ORDER)
                 .ifPresent(it -> keep(those.turn(), it));
     }
 
     /** Keeps the room of a node for a run. */
     void keep(RunClass those, QueuedRun run, int node) {
-        keep(run, foreseen(those, node));
+        keep(run, foreseen(those, node, those.room()));
     }
 
     private void keep(QueuedRun run, Slot slot) {
@@ -162,10 +176,10 @@ final class KeptRoom {
         told.add(new Reservation(run.run(), "", null));
     }
 
-    /** When a node has room for such a run, if those at work take as long as they may. */
-    private Slot foreseen(RunClass those, int node) {
-        long memory = nodes.memory(node) - those.room().memoryBytes();
-        long cpu = nodes.cpu(node) - those.room().cpuMillis();
+    /** When a node has that much room, if those at work take as long as they may. */
+    private Slot foreseen(RunClass those, int node, Usage room) {
+        long memory = nodes.memory(node) - room.memoryBytes();
+        long cpu = nodes.cpu(node) - room.cpuMillis();
         if (memory >= 0 && cpu >= 0) {
             return new Slot(those, node, now, memory, cpu);
         }

@@ -15,6 +15,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A node that has all that a run lacks there.
@@ -31,17 +33,36 @@ record NodeChange(NodeState node, String words, int effort) {
     /** More than any single one asks beyond another: two things are never less than one. */
     private static final int EACH = 10;
 
-    /** What the node would have to be; empty if it lacks nothing. */
-    static Optional<NodeChange> of(QueuedRun run, List<String> lock, NodeState node) {
+    /**
+     * What the node would have to be, to take the run or guests of it; none if it lacks nothing.
+     */
+    static Stream<NodeChange> all(QueuedRun run, List<String> lock, NodeState node) {
+        Stream<NodeChange> whole =
+                of(node, it -> next(run, lock, it).or(() -> larger(run, it))).stream();
+        return run.portable().isEmpty()
+                ? whole
+                : Stream.concat(
+                        whole,
+                        Stream.of(run.asGuest(), run)
+                                .flatMap(part -> of(node, it -> next(part, lock, it)).stream()));
+    }
+
+    /**
+     * A node with one change after the other.
+     *
+     * @param lacking the next change; empty once none is left
+     */
+    private static Optional<NodeChange> of(
+            NodeState node, Function<NodeState, Optional<NodeChange>> lacking) {
         NodeState now = node;
         List<String> words = new ArrayList<>();
         int effort = 0;
-        Optional<NodeChange> next = next(run, lock, now);
+        Optional<NodeChange> next = lacking.apply(now);
         while (next.isPresent()) {
             now = next.get().node();
             words.add(next.get().words());
             effort += EACH + next.get().effort();
-            next = next(run, lock, now);
+            next = lacking.apply(now);
         }
         return words.isEmpty()
                 ? Optional.empty()
@@ -52,7 +73,7 @@ record NodeChange(NodeState node, String words, int effort) {
                                 effort));
     }
 
-    /** The node with the first thing that the run lacks there. */
+    /** The node with the first thing that the run lacks there, room aside. */
     private static Optional<NodeChange> next(QueuedRun run, List<String> lock, NodeState node) {
         NodeOffer offer = node.offer();
         Plan plan = run.assignment().plan();
@@ -109,7 +130,7 @@ record NodeChange(NodeState node, String words, int effort) {
                     "saw the files of the run",
                     4);
         }
-        return larger(run, node);
+        return Optional.empty();
     }
 
     /** It takes runs: a person lets it, or starts its server. */

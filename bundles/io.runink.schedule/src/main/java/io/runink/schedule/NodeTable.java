@@ -148,7 +148,7 @@ final class NodeTable {
     }
 
     /** The nodes that could take such a run if nothing else worked there. */
-    private NodeSet suiting(QueuedRun run, RunClass.Terms terms) {
+    NodeSet suiting(QueuedRun run, RunClass.Terms terms) {
         return suited.computeIfAbsent(
                         terms,
                         _ -> {

@@ -1,6 +1,5 @@
 package io.runink.schedule;
 
-import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Usage;
 import io.runink.api.run.QueueScheduler.Decision;
 import io.runink.api.run.QueueScheduler.Reservation;
@@ -110,7 +109,7 @@ final class Round {
             }
             if (nodes.fits(those, node) && those.herd().fits(those)) {
                 decided.add(run.run());
-                place(those, run, node);
+                place(those, on(node, run));
             } else if (nodes.working(node).stream().anyMatch(Working::stopping)) {
                 favoured.add(run.run());
                 kept.keep(those, run, node);
@@ -170,7 +169,7 @@ final class Round {
     private void oldest(List<RunClass> patient, RunClass added) {
         boolean late =
                 patient.size() == FAVOURED_MAX && !older(added.turn(), patient.getLast().turn());
-        if (late || !added.herd().everFits(added.room()) || !nodes.everFits(added)) {
+        if (late || !added.herd().everFits(added.room()) || !GangSearch.everFits(nodes, added)) {
             return;
         }
         int place = patient.size();
@@ -203,7 +202,7 @@ final class Round {
     }
 
     private boolean mayStart(RunClass those) {
-        return nodes.fits(those) && those.herd().fits(those);
+        return GangSearch.fits(nodes, those) && those.herd().fits(those);
     }
 
     /** Gives one its turn; false if nobody is left. */
@@ -225,8 +224,8 @@ final class Round {
         }
         RunClass turn = first(best);
         QueuedRun run = turn.turn();
-        int node = turn.starts ? nodeFor(turn, run) : NodeTable.NOWHERE;
-        if (node != NodeTable.NOWHERE && place(turn, run, node)) {
+        QueuedRun placed = turn.starts ? placed(turn, run) : null;
+        if (placed != null && place(turn, placed)) {
             turn.next = undecided(turn, turn.after(run));
         } else {
             contenders.remove(turn);
@@ -285,20 +284,26 @@ final class Round {
         return open ? asked : nodes.fullest(those, kept.closed());
     }
 
-    /** Takes the room; false for a backfill that would leave none for a live run. */
-    private boolean place(RunClass those, QueuedRun run, int node) {
+    /** The run on the nodes that it gets; null if there are none. */
+    private @Nullable QueuedRun placed(RunClass those, QueuedRun run) {
+        GangSearch gang = GangSearch.of(nodes, those);
+        if (gang != null) {
+            kept.keepAll();
+            return gang.now(kept.closed()).map(run::placedOn).orElse(null);
+        }
+        int node = nodeFor(those, run);
+        return node == NodeTable.NOWHERE ? null : on(node, run);
+    }
+
+    private QueuedRun on(int node, QueuedRun run) {
         String name = nodes.state(node).name();
-        Assignment asked = run.assignment();
-        QueuedRun placed = asked.agent().equals(name) ? run : run.placedOn(name);
-        Working working =
-                new Working(
-                        placed.assignment(),
-                        null,
-                        false,
-                        those.herd(),
-                        those.room(),
-                        node,
-                        Working.endOf(now, those.needs().timeoutMillis()));
+        return run.assignment().agent().equals(name) ? run : run.placedOn(name);
+    }
+
+    /** Takes the room; false for a backfill that would leave none for a live run. */
+    private boolean place(RunClass those, QueuedRun placed) {
+        long ends = Working.endOf(now, those.needs().timeoutMillis());
+        Working working = Working.of(placed.assignment(), null, false, those.herd(), nodes, ends);
         index.start(working);
         boolean leaves = those.backfill() && backfilling;
         if (leaves) {

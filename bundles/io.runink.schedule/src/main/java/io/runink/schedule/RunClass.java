@@ -1,6 +1,7 @@
 package io.runink.schedule;
 
 import io.runink.api.herd.IsolationLevel;
+import io.runink.api.plan.Gang;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.Usage;
 import io.runink.api.run.Priority;
@@ -25,6 +26,7 @@ final class RunClass {
      * @param room what their slices use together
      * @param apart names by which they are kept apart from others
      * @param timeoutMillis how long they may take; 0 for as long as it takes
+     * @param gang how they may be parted among nodes; null if they stay together
      */
     record Needs(
             String herd,
@@ -32,7 +34,8 @@ final class RunClass {
             Usage room,
             List<String> apart,
             long timeoutMillis,
-            Terms terms) {
+            Terms terms,
+            @Nullable Gang gang) {
 
         static Needs of(QueuedRun run, List<String> lock) {
             Plan plan = run.assignment().plan();
@@ -42,7 +45,8 @@ final class RunClass {
                     Usage.of(plan),
                     plan.demanded().apart(),
                     Standing.of(run).timeoutMillis(),
-                    new Terms(plan.isolation(), plan.demanded().labels(), run.storages(), lock));
+                    Terms.of(run, lock),
+                    run.portable().isEmpty() ? null : Gang.of(plan, run.portable()));
         }
     }
 
@@ -51,7 +55,13 @@ final class RunClass {
             IsolationLevel isolation,
             List<String> labels,
             Collection<String> storages,
-            List<String> lock) {}
+            List<String> lock) {
+
+        static Terms of(QueuedRun run, List<String> lock) {
+            Plan plan = run.assignment().plan();
+            return new Terms(plan.isolation(), plan.demanded().labels(), run.storages(), lock);
+        }
+    }
 
     private final Needs needs;
     private final HerdQueue herd;

@@ -35,10 +35,7 @@ public sealed interface BarnCommand {
     /** Registers a herd, or replaces its definition. */
     record PutHerd(Herd herd) implements BarnCommand {}
 
-    /**
-     * Records a version of a contract. The same id and version with another hash is refused: a
-     * version is immutable.
-     */
+    /** Records a version of a contract, which is immutable: another hash for it is refused. */
     record PutContract(String herd, String id, String version, String hash, Instant recorded)
             implements BarnCommand {}
 
@@ -89,8 +86,19 @@ public sealed interface BarnCommand {
      *
      * @param agent where, and what it can hold in all
      * @param now to foresee its end; null where nobody does
+     * @param guests by slice that works on another node, that node; null for none
      */
-    record PlaceRun(String run, AgentCapacity agent, @Nullable Instant now) implements BarnCommand {
+    record PlaceRun(
+            String run,
+            AgentCapacity agent,
+            @Nullable Instant now,
+            @Nullable SortedMap<String, String> guests)
+            implements BarnCommand {
+
+        /** Places a run on one node. */
+        public PlaceRun(String run, AgentCapacity agent, @Nullable Instant now) {
+            this(run, agent, now, null);
+        }
 
         /** Places a run whose end nobody foresees. */
         public PlaceRun(String run, AgentCapacity agent) {
@@ -249,14 +257,6 @@ public sealed interface BarnCommand {
             this(run, status, report, null);
         }
     }
-
-    /**
-     * The next attempt of a run.
-     *
-     * @param run a new id
-     * @param notBefore when it may start
-     */
-    record Retry(String run, Instant notBefore) {}
 
     /** Deploys a pipeline, or changes it. What was decided on its moments stays. */
     record PutDeployment(Deployment deployment, Instant now) implements BarnCommand {}

@@ -12,9 +12,13 @@ import java.util.TreeMap;
  *     each slice with steps needs
  * @param labels that the machine must have: {@code zone=eu}, or {@code gpu} whatever its value is
  * @param apart names: runs of a herd that share one work on different machines
+ * @param near steps that others want to be near to: with any, all slices work on one machine
  */
 public record Placement(
-        SortedMap<String, Amount> amounts, List<String> labels, List<String> apart) {
+        SortedMap<String, Amount> amounts,
+        List<String> labels,
+        List<String> apart,
+        List<String> near) {
 
     /** No node of a DAG is called so. */
     public static final String STEPS = "";
@@ -54,5 +58,11 @@ public record Placement(
         amounts = Collections.unmodifiableSortedMap(new TreeMap<>(amounts));
         labels = List.copyOf(labels);
         apart = List.copyOf(apart);
+        near = near == null ? List.of() : List.copyOf(near);
+    }
+
+    /** Of a pipeline whose slices need not be near to each other. */
+    public Placement(SortedMap<String, Amount> amounts, List<String> labels, List<String> apart) {
+        this(amounts, labels, apart, List.of());
     }
 }

@@ -2,6 +2,7 @@ package io.runink.api.plan;
 
 import io.runink.api.dag.DatasetUri;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *     it is committed
  * @param replay which rejected rows it repairs; null for none, and in assignments of earlier
  *     versions
+ * @param guests by slice of a {@link Gang} that works on another node than {@code agent}, that
+ *     node; empty for a run on one node, and in assignments of earlier versions
  */
 public record Assignment(
         String run,
@@ -41,7 +44,8 @@ public record Assignment(
         SortedMap<String, String> again,
         String partition,
         long token,
-        @Nullable RowReplay replay) {
+        @Nullable RowReplay replay,
+        SortedMap<String, String> guests) {
 
     public Assignment {
         Objects.requireNonNull(run, "run is null");
@@ -56,6 +60,38 @@ public record Assignment(
                         ? Collections.emptySortedMap()
                         : Collections.unmodifiableSortedMap(new TreeMap<>(again));
         partition = partition == null ? "" : partition;
+        guests =
+                guests == null
+                        ? Collections.emptySortedMap()
+                        : Collections.unmodifiableSortedMap(new TreeMap<>(guests));
+    }
+
+    /** A placement on one node. */
+    public Assignment(
+            String run,
+            String agent,
+            Plan plan,
+            SortedMap<String, String> uris,
+            String workspace,
+            String recordings,
+            String access,
+            SortedMap<String, String> again,
+            String partition,
+            long token,
+            @Nullable RowReplay replay) {
+        this(
+                run,
+                agent,
+                plan,
+                uris,
+                workspace,
+                recordings,
+                access,
+                again,
+                partition,
+                token,
+                replay,
+                Collections.emptySortedMap());
     }
 
     /** A placement that repairs nothing. */
@@ -86,7 +122,8 @@ public record Assignment(
                 again,
                 partition,
                 token,
-                rows);
+                rows,
+                guests);
     }
 
     /** A placement for all data, whose sources read nothing again. */
@@ -132,7 +169,8 @@ public record Assignment(
                 again,
                 partition,
                 token,
-                replay);
+                replay,
+                guests);
     }
 
     /** The same placement, whose slices write down where their time goes. */
@@ -148,13 +186,25 @@ public record Assignment(
                 again,
                 partition,
                 token,
-                replay);
+                replay,
+                guests);
     }
 
     /** The same placement, whose sinks write files that others may read or write. */
     public Assignment accessible(String toWhom) {
         return new Assignment(
-                run, agent, plan, uris, workspace, recordings, toWhom, again, partition, token);
+                run,
+                agent,
+                plan,
+                uris,
+                workspace,
+                recordings,
+                toWhom,
+                again,
+                partition,
+                token,
+                replay,
+                guests);
     }
 
     /** The same placement, whose sources read something again. */
@@ -170,13 +220,25 @@ public record Assignment(
                 fromValues,
                 partition,
                 token,
-                replay);
+                replay,
+                guests);
     }
 
     /** The same placement for a part of the data. */
     public Assignment partitioned(String part) {
         return new Assignment(
-                run, agent, plan, uris, workspace, recordings, access, again, part, token, replay);
+                run,
+                agent,
+                plan,
+                uris,
+                workspace,
+                recordings,
+                access,
+                again,
+                part,
+                token,
+                replay,
+                guests);
     }
 
     /** The same placement of another run, which is not committed yet. */
@@ -219,7 +281,8 @@ public record Assignment(
                 again,
                 partition,
                 index,
-                replay);
+                replay,
+                guests);
     }
 
     /** The same placement, on a node that has another name now. */
@@ -235,6 +298,45 @@ public record Assignment(
                 again,
                 partition,
                 token,
-                replay);
+                replay,
+                guests);
+    }
+
+    /** The same placement, some of whose slices work on other nodes: by slice, its node. */
+    public Assignment withGuests(SortedMap<String, String> nodes) {
+        return new Assignment(
+                run,
+                agent,
+                plan,
+                uris,
+                workspace,
+                recordings,
+                access,
+                again,
+                partition,
+                token,
+                replay,
+                nodes);
+    }
+
+    /** The node that a slice works on. */
+    public String nodeOf(SlicePlan slice) {
+        return guests.getOrDefault(slice.name(), agent);
+    }
+
+    /** Whether any of its slices works on a node. */
+    public boolean uses(String node) {
+        return agent.equals(node) || guests.containsValue(node);
+    }
+
+    /** What its slices need, by the node that they work on. */
+    public Map<String, Usage> shares() {
+        if (guests.isEmpty()) {
+            // Asked of every run at work, for each that is placed.
+            return Map.of(agent, Usage.of(plan));
+        }
+        SortedMap<String, Usage> shares = new TreeMap<>(Map.of(agent, Usage.NONE));
+        plan.slices().forEach(it -> shares.merge(nodeOf(it), Usage.of(it), Usage::plus));
+        return shares;
     }
 }

@@ -47,14 +47,16 @@ public record Occupancy(
             Map<String, Usage> agents,
             Map<String, Set<String>> groups) {
         Plan plan = placed.plan();
-        Usage used = Usage.of(plan);
-        herds.merge(plan.herd(), used, Usage::plus);
-        agents.merge(placed.agent(), used, Usage::plus);
-        for (String name : plan.demanded().apart()) {
-            Set<String> more = new HashSet<>(groups.getOrDefault(placed.agent(), Set.of()));
-            more.add(group(plan.herd(), name));
-            groups.put(placed.agent(), more);
-        }
+        placed.shares()
+                .forEach((node, used) -> {
+                    herds.merge(plan.herd(), used, Usage::plus);
+                    agents.merge(node, used, Usage::plus);
+                    for (String name : plan.demanded().apart()) {
+                        Set<String> more = new HashSet<>(groups.getOrDefault(node, Set.of()));
+                        more.add(group(plan.herd(), name));
+                        groups.put(node, more);
+                    }
+                });
     }
 
     /** Those of a herd that are kept apart by one name. Herds have no slash in their names. */

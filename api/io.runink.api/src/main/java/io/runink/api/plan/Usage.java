@@ -22,15 +22,22 @@ public record Usage(long slices, long cpuMillis, long memoryBytes, long storageB
     public static Usage of(Plan plan) {
         Usage sum = NONE;
         for (SlicePlan slice : plan.slices()) {
-            for (Resources process : slice.processes()) {
-                sum =
-                        sum.plus(
-                                new Usage(
-                                        1,
-                                        process.cpuMillis(),
-                                        process.memoryBytes(),
-                                        process.scratchBytes()));
-            }
+            sum = sum.plus(of(slice));
+        }
+        return sum;
+    }
+
+    /** What a slice needs, with its command. */
+    public static Usage of(SlicePlan slice) {
+        Usage sum = NONE;
+        for (Resources process : slice.processes()) {
+            sum =
+                    sum.plus(
+                            new Usage(
+                                    1,
+                                    process.cpuMillis(),
+                                    process.memoryBytes(),
+                                    process.scratchBytes()));
         }
         return sum;
     }

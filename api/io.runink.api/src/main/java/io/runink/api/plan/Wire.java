@@ -12,7 +12,9 @@ public enum Wire {
     /** A ring of slots in memory that both slices share. */
     MEMORY("shared memory"),
     /** An Arrow IPC stream over a socket. */
-    STREAM("stream");
+    STREAM("stream"),
+    /** The same stream between slices of a {@link Gang} on two nodes, whose agents pass it on. */
+    NETWORK("mutual TLS");
 
     private final String text;
 
@@ -46,6 +48,14 @@ public enum Wire {
                 .filter(it -> Objects.equals(sliceOf.apply(edges.get(it).from()), slice))
                 .findFirst()
                 .orElse(place);
+    }
+
+    /** What an edge between two slices of a run uses. */
+    public static Wire of(Assignment run, Edge edge) {
+        Plan plan = run.plan();
+        return run.nodeOf(plan.sliceOf(edge.from())).equals(run.nodeOf(plan.sliceOf(edge.to())))
+                ? at(plan.isolation())
+                : NETWORK;
     }
 
     /** What slices use at a level: threads of one JVM share their memory as it is. */

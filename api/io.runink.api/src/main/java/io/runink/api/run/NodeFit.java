@@ -60,6 +60,16 @@ public final class NodeFit {
      */
     public static Optional<String> refuses(
             QueuedRun run, List<String> lock, NodeState node, Occupancy used) {
+        return refuses(run, lock, node, used, Usage.of(run.assignment().plan()));
+    }
+
+    /**
+     * The same for some of its slices.
+     *
+     * @param share what they need
+     */
+    public static Optional<String> refuses(
+            QueuedRun run, List<String> lock, NodeState node, Occupancy used, Usage share) {
         Optional<String> lasting = lacks(run, lock, node);
         if (lasting.isPresent()) {
             return lasting;
@@ -68,7 +78,7 @@ public final class NodeFit {
         if (meets.isPresent()) {
             return meets;
         }
-        return used.fits(Usage.of(run.assignment().plan()), capacity(node.offer()))
+        return used.fits(share, capacity(node.offer()))
                 ? Optional.empty()
                 : Optional.of("has no room now");
     }

@@ -2,7 +2,9 @@ package io.runink.api.run;
 
 import io.runink.api.node.NodeOffer;
 import io.runink.api.plan.Assignment;
+import io.runink.api.plan.Gang;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
@@ -134,6 +136,16 @@ public record QueuedRun(
                 : reach.storages();
     }
 
+    /** The slices that may work on other nodes than the rest. */
+    public SortedSet<String> portable() {
+        return reach == null ? Collections.emptySortedSet() : reach.portable();
+    }
+
+    /** The same as a node sees it that only has guests of it. */
+    public QueuedRun asGuest() {
+        return reach == null ? this : reaching(reach.ofGuests());
+    }
+
     /** The same for other nodes. */
     public QueuedRun reaching(@Nullable Reach other) {
         return new QueuedRun(
@@ -200,17 +212,24 @@ public record QueuedRun(
                 deployment,
                 moment,
                 backfill,
-                now == null || !lost
-                        ? now
-                        : new Reach(now.storages(), now.outside(), now.lost() + 1),
+                now == null || !lost ? now : now.withLost(now.lost() + 1),
                 // Who gives way to others, or to a drain, does so a few times only.
                 lost ? standing : Standing.of(this).stopped());
     }
 
     /** The same on a node that has another name now. */
     public QueuedRun placedOn(String node) {
+        return placedAs(assignment.placedOn(node));
+    }
+
+    /** The same on several nodes. */
+    public QueuedRun placedOn(Gang.Layout layout) {
+        return placedAs(assignment.placedOn(layout.coordinator()).withGuests(layout.guests()));
+    }
+
+    private QueuedRun placedAs(Assignment placed) {
         return new QueuedRun(
-                assignment.placedOn(node),
+                placed,
                 priority,
                 notBefore,
                 until,
@@ -235,7 +254,7 @@ public record QueuedRun(
                 deployment,
                 moment,
                 backfill,
-                reach == null ? null : new Reach(reach.storages(), reach.outside()),
+                reach == null ? null : reach.withLost(0),
                 standing == null
                         ? null
                         : new Standing(standing.latest(), standing.timeoutMillis()));

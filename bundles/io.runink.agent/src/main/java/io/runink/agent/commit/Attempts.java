@@ -4,6 +4,7 @@ import io.runink.agent.output.StagedFiles;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Retry;
 import io.runink.api.dag.RunPolicy;
 import io.runink.api.node.NodeState;
 import io.runink.api.plan.Assignment;
@@ -68,13 +69,13 @@ public final class Attempts {
      * @param image in which the run is still open
      * @param report its end
      */
-    public static BarnCommand.@Nullable Retry next(
+    public static @Nullable Retry next(
             BarnImage image, RunPolicy policy, RunReport report, Instant now) {
         QueuedRun queued = image.automation().queue().get(report.run());
         if (queued == null || queued.attempt() > policy.retries() || !report.transientFailure()) {
             return null;
         }
-        return new BarnCommand.Retry(
+        return new Retry(
                 RunIds.next(now, RANDOM), now.plusMillis(policy.pauseMillis(queued.attempt())));
     }
 }

@@ -5,7 +5,7 @@ import io.runink.agent.output.OutputLocks;
 import io.runink.agent.output.StagedFiles;
 import io.runink.agent.output.UnpackedFiles;
 import io.runink.agent.report.Reports;
-import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceStatus;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -76,7 +76,7 @@ public final class OutputCommit {
     }
 
     /** What becomes visible, the dead-letter queue first: who sees the output can see it too. */
-    public List<RunRecord.Publication> publications(List<RunningSlice> slices) {
+    public List<RunRecord.Publication> publications(List<SliceStatus> slices) {
         Map<String, SliceMessage.Written> written = Reports.written(slices);
         String attempt = StagedFiles.attempt(assignment);
         List<RunRecord.Publication> publications = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.runink.agent.report.RunEventPublisher;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Retry;
 import io.runink.api.dag.RunPolicy;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
@@ -328,8 +329,7 @@ public final class Recovery {
     }
 
     /** Another attempt of a run that was at work; one that was given up is not repeated. */
-    private BarnCommand.@Nullable Retry next(
-            RunRecord run, @Nullable Assignment assignment, RunReport report) {
+    private @Nullable Retry next(RunRecord run, @Nullable Assignment assignment, RunReport report) {
         if (assignment == null || run.status() != RunStatus.RUNNING) {
             return null;
         }

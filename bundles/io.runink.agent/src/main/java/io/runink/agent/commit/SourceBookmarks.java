@@ -1,6 +1,6 @@
 package io.runink.agent.commit;
 
-import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceStatus;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Bookmark;
 import io.runink.api.dag.Dag;
@@ -81,12 +81,12 @@ public record SourceBookmarks(
     }
 
     /** What is committed with the run: those that its sources moved. */
-    public SortedMap<String, Bookmark> moved(List<RunningSlice> slices) {
+    public SortedMap<String, Bookmark> moved(List<SliceStatus> slices) {
         SortedMap<String, Bookmark> moved = new TreeMap<>(replayed);
         if (!moving) {
             return moved;
         }
-        for (RunningSlice slice : slices) {
+        for (SliceStatus slice : slices) {
             slice.prepared()
                     .map(SliceMessage.Prepared::bookmarks)
                     .ifPresent(it ->

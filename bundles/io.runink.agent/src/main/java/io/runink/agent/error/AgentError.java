@@ -38,7 +38,9 @@ public enum AgentError implements ErrorCode {
     INPUT_JOURNAL("RNK-AGENT-030", ErrorType.USER, ExitStatus.BAD_INPUT),
     SINK_MISSING("RNK-AGENT-031", ErrorType.INTERNAL, ExitStatus.RUN_FAILED),
     BUILD_TOO_LARGE("RNK-AGENT-032", ErrorType.USER, ExitStatus.REFUSED),
-    SECRET_AWAY("RNK-AGENT-033", ErrorType.RESOURCES, ExitStatus.RUN_FAILED);
+    SECRET_AWAY("RNK-AGENT-033", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
+    NODE_SILENT("RNK-AGENT-034", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),
+    SEVERAL_NODES("RNK-AGENT-035", ErrorType.RESOURCES, ExitStatus.DONE);
 
     private final String code;
     private final ErrorType type;

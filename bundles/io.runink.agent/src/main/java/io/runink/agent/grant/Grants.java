@@ -3,15 +3,14 @@ package io.runink.agent.grant;
 import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.output.StagedRows;
+import io.runink.agent.wire.RunWires;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
-import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
-import io.runink.api.plan.Wire;
 import io.runink.api.secret.SecretProvider;
 import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.RepairedSources;
@@ -87,12 +86,13 @@ public final class Grants implements AutoCloseable {
     }
 
     /**
-     * Opens everything.
+     * Opens everything that the slices on this node need.
      *
      * @param secrets of herds
      * @param egress the proxy to the hosts that were granted, the caller's to close
      * @param home of the kernel: where scratch space is, and no file of a command
      * @param repaired what is done with the rows of sources, in a replay
+     * @param wires say which slices those are, and lead to the others; the caller's to close
      * @throws RuninkException if something cannot be opened; nothing stays open or made then
      */
     public static Grants open(
@@ -101,14 +101,15 @@ public final class Grants implements AutoCloseable {
             SecretProvider secrets,
             EgressProxy egress,
             Path home,
-            RepairedSources repaired) {
+            RepairedSources repaired,
+            RunWires wires) {
         Grants grants = new Grants(assignment, home, repaired);
         Dag dag = archive.dag().at(assignment.uris());
         try {
-            for (SlicePlan slice : assignment.plan().slices()) {
+            for (SlicePlan slice : wires.slices()) {
                 grants.secrets(slice, dag, assignment.plan().herd(), secrets);
             }
-            for (SlicePlan slice : assignment.plan().slices()) {
+            for (SlicePlan slice : wires.slices()) {
                 grants.add(
                         slice,
                         Posix.open(archive.jar(), OpenMode.READ),
@@ -128,25 +129,27 @@ public final class Grants implements AutoCloseable {
                 }
             }
             grants.datasets.names(dag);
-            for (Edge edge : assignment.plan().lines()) {
-                grants.edge(assignment, edge);
-            }
+            EdgeGrants.open(assignment, wires, grants::add);
             return grants;
         } catch (RuninkException e) {
             grants.close();
-            grants.discard();
+            // What is staged is the coordinator's, though a node with guests may see it.
+            if (wires.coordinates()) {
+                grants.discard();
+            }
             throw e;
         }
     }
 
-    /** The same for a run that replays no rows. */
+    /** The same for a run on one node that replays no rows. */
     public static Grants open(
             Assignment assignment,
             DagArchive archive,
             SecretProvider secrets,
             EgressProxy egress,
             Path home) {
-        return open(assignment, archive, secrets, egress, home, NO_REPAIRS);
+        return open(
+                assignment, archive, secrets, egress, home, NO_REPAIRS, RunWires.none(assignment));
     }
 
     /**
@@ -252,33 +255,6 @@ public final class Grants implements AutoCloseable {
         commands.put(slice.name(), new CommandGrant(command, input[1], output[1], files, network));
         add(slice, input[0], new Endpoint(Endpoint.Role.COMMAND_IN, node, node, "", 0));
         add(slice, output[0], new Endpoint(Endpoint.Role.COMMAND_OUT, node, node, "", 0));
-    }
-
-    /**
-     * Creates the two ends of an edge. Shared memory is allocated by the producer, so that its
-     * cgroup is charged for it.
-     */
-    private void edge(Assignment assignment, Edge edge) {
-        boolean memory = Wire.at(assignment.plan().isolation()) == Wire.MEMORY;
-        int[] ends = memory ? Posix.datagramPair() : Posix.streamPair();
-        add(
-                assignment.plan().sliceOf(edge.from()),
-                ends[0],
-                new Endpoint(
-                        memory ? Endpoint.Role.RING_OUT : Endpoint.Role.EDGE_OUT,
-                        edge.from(),
-                        edge.to(),
-                        "",
-                        memory ? EdgeMemory.slotBytes(assignment, edge) : 0));
-        add(
-                assignment.plan().sliceOf(edge.to()),
-                ends[1],
-                new Endpoint(
-                        memory ? Endpoint.Role.RING_IN : Endpoint.Role.EDGE_IN,
-                        edge.from(),
-                        edge.to(),
-                        "",
-                        0));
     }
 
     private void add(SlicePlan slice, int descriptor, Endpoint endpoint) {

@@ -1,6 +1,6 @@
 package io.runink.agent.report;
 
-import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceStatus;
 import io.runink.api.dag.Dag;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RowBalance;
@@ -13,7 +13,7 @@ public final class Balances {
     private Balances() {}
 
     /** The balance of a run whose slices have prepared. */
-    static RowBalance of(Dag dag, List<RunningSlice> slices) {
+    static RowBalance of(Dag dag, List<SliceStatus> slices) {
         return RowBalance.of(
                 dag,
                 slices.stream()
@@ -23,7 +23,7 @@ public final class Balances {
     }
 
     /** Where it lost or doubled rows. */
-    public static List<Problem> broken(Dag dag, List<RunningSlice> slices) {
+    public static List<Problem> broken(Dag dag, List<SliceStatus> slices) {
         return of(dag, slices).faults(dag).stream().map(Balances::problem).toList();
     }
 

@@ -2,7 +2,7 @@ package io.runink.agent.report;
 
 import io.runink.agent.command.RunningCommand;
 import io.runink.agent.error.AgentError;
-import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceStatus;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.SlicePlan;
@@ -44,22 +44,25 @@ public final class Diagnosis {
      *     for a signal; 3 for an exit without a report; 2 for a command, which fails when its slice
      *     does; 1 for a broken edge
      */
-    private record Cause(int gravity, List<Problem> problems) {}
+    public record Cause(int gravity, List<Problem> problems) {
 
-    /** Whether anything has failed. */
-    public static boolean failed(List<RunningSlice> slices, List<RunningCommand> commands) {
-        return causes(slices, commands).findAny().isPresent();
+        /** What an agent knows itself, such as that a slice cannot start. */
+        public static Cause known(List<Problem> problems) {
+            return new Cause(5, problems);
+        }
     }
 
-    private static Stream<Cause> causes(List<RunningSlice> slices, List<RunningCommand> commands) {
+    /** All failures; none while nothing has failed. */
+    public static List<Cause> causes(List<SliceStatus> slices, List<RunningCommand> commands) {
         return Stream.concat(
-                slices.stream().flatMap(it -> cause(it).stream()),
-                commands.stream().flatMap(it -> cause(it).stream()));
+                        slices.stream().flatMap(it -> cause(it).stream()),
+                        commands.stream().flatMap(it -> cause(it).stream()))
+                .toList();
     }
 
     /** The problems of the gravest cause. */
-    public static List<Problem> of(List<RunningSlice> slices, List<RunningCommand> commands) {
-        return causes(slices, commands)
+    public static List<Problem> of(List<Cause> causes) {
+        return causes.stream()
                 .max(Comparator.comparingInt(Cause::gravity))
                 .map(Cause::problems)
                 .orElseGet(() ->
@@ -73,9 +76,9 @@ public final class Diagnosis {
      * Sinks of a committed run whose own part of the commit failed, or whose slice died in it. A
      * {@link io.runink.spi.connector.SinkWriter} cannot do that part again.
      */
-    public static List<Problem> uncommitted(List<RunningSlice> slices) {
+    public static List<Problem> uncommitted(List<SliceStatus> slices) {
         List<Problem> problems = new ArrayList<>();
-        for (RunningSlice slice : slices) {
+        for (SliceStatus slice : slices) {
             List<String> sinks =
                     slice.prepared().stream()
                             .flatMap(it -> it.outputs().stream())
@@ -98,13 +101,13 @@ public final class Diagnosis {
     }
 
     /** Whether every slice that prepared rows in other systems has committed them there. */
-    public static boolean remotelyCommitted(List<RunningSlice> slices) {
+    public static boolean remotelyCommitted(List<SliceStatus> slices) {
         return slices.stream()
-                .filter(RunningSlice::preparedRemotely)
+                .filter(SliceStatus::preparedRemotely)
                 .allMatch(it -> it.exited().isPresent() && cause(it).isEmpty());
     }
 
-    private static Optional<Cause> cause(RunningSlice slice) {
+    private static Optional<Cause> cause(SliceStatus slice) {
         Optional<SliceExit> exit = slice.exited();
         SlicePlan plan = slice.plan();
         Optional<Problem> refused = exit.flatMap(it -> refused(what(plan), plan, it));

@@ -1,7 +1,6 @@
 package io.runink.agent.report;
 
-import io.runink.agent.slice.RunningSlice;
-import io.runink.agent.slice.SliceLauncher;
+import io.runink.agent.slice.SliceStatus;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
@@ -31,7 +30,7 @@ public final class Reports {
 
     /** How far a run is. */
     public static RunProgress progress(
-            DagArchive archive, List<RunningSlice> slices, long inputBytes) {
+            DagArchive archive, List<SliceStatus> slices, long inputBytes) {
         RunReport.Rows rows = rows(archive, figures(slices));
         long bytes = figures(slices).values().stream().mapToLong(SliceMessage.Figures::bytes).sum();
         return new RunProgress(rows.read(), rows.written(), rows.quarantined(), bytes, inputBytes);
@@ -48,7 +47,7 @@ public final class Reports {
     public static RunReport report(
             Assignment assignment,
             DagArchive archive,
-            List<RunningSlice> slices,
+            List<SliceStatus> slices,
             Duration took,
             RunStatus status,
             List<Problem> problems,
@@ -94,7 +93,7 @@ public final class Reports {
 
     /** What the sources read, in the order of the DAG. */
     private static List<RunReport.Input> inputs(
-            DagArchive archive, Assignment assignment, List<RunningSlice> slices) {
+            DagArchive archive, Assignment assignment, List<SliceStatus> slices) {
         Map<String, RunReport.Input> read =
                 each(slices, SliceMessage.Prepared::inputs)
                         .collect(Collectors.toMap(RunReport.Input::name, Function.identity()));
@@ -106,7 +105,7 @@ public final class Reports {
     }
 
     /** Every rule that was broken, also in slices that failed. */
-    private static List<RunReport.RuleFigures> rules(List<RunningSlice> slices) {
+    private static List<RunReport.RuleFigures> rules(List<SliceStatus> slices) {
         return slices.stream()
                 .flatMap(slice ->
                         slice
@@ -119,12 +118,12 @@ public final class Reports {
     }
 
     /** Why a person must look before the run publishes. */
-    public static List<Problem> holds(List<RunningSlice> slices) {
+    public static List<Problem> holds(List<SliceStatus> slices) {
         return each(slices, SliceMessage.Prepared::holds).toList();
     }
 
     private static <T> Stream<T> each(
-            List<RunningSlice> slices, Function<SliceMessage.Prepared, List<T>> what) {
+            List<SliceStatus> slices, Function<SliceMessage.Prepared, List<T>> what) {
         return slices.stream()
                 .flatMap(slice -> slice.prepared().stream())
                 .flatMap(it -> what.apply(it).stream());
@@ -201,18 +200,18 @@ public final class Reports {
     }
 
     /** The counts of a run. */
-    public static RunReport.Rows rows(DagArchive archive, List<RunningSlice> slices) {
+    public static RunReport.Rows rows(DagArchive archive, List<SliceStatus> slices) {
         return rows(archive, figures(slices));
     }
 
     /** The output rows of each node. */
-    public static SortedMap<String, Long> passed(List<RunningSlice> slices) {
+    public static SortedMap<String, Long> passed(List<SliceStatus> slices) {
         SortedMap<String, Long> passed = new TreeMap<>();
         figures(slices).forEach((node, it) -> passed.put(node, it.rowsOut()));
         return passed;
     }
 
-    private static Map<String, SliceMessage.Figures> figures(List<RunningSlice> slices) {
+    private static Map<String, SliceMessage.Figures> figures(List<SliceStatus> slices) {
         Map<String, SliceMessage.Figures> byNode = new HashMap<>();
         slices.forEach(slice -> slice.figures().forEach(it -> byNode.put(it.node(), it)));
         return byNode;
@@ -240,10 +239,9 @@ public final class Reports {
         return new RunReport.Rows(read, written, quarantined, filtered);
     }
 
-    private static List<RunReport.StepFigures> steps(
-            DagArchive archive, List<RunningSlice> slices) {
+    private static List<RunReport.StepFigures> steps(DagArchive archive, List<SliceStatus> slices) {
         List<RunReport.StepFigures> steps = new ArrayList<>();
-        for (RunningSlice slice : slices) {
+        for (SliceStatus slice : slices) {
             long peak = slice.exited().map(it -> it.memoryPeakBytes()).orElse(0L);
             long throttled = slice.exited().map(it -> it.throttledMillis()).orElse(0L);
             for (SliceMessage.Figures figure : slice.figures()) {
@@ -251,9 +249,9 @@ public final class Reports {
                         new RunReport.StepFigures(
                                 figure.node(),
                                 slice.plan().name(),
-                                slice.process().pid(),
-                                slice.process().uid(),
-                                slice.slice().shape().isolation().text(),
+                                slice.pid(),
+                                slice.uid(),
+                                slice.isolation().text(),
                                 figure.rowsIn(),
                                 figure.rowsOut(),
                                 figure.rejected(),
@@ -262,9 +260,7 @@ public final class Reports {
                                 peak,
                                 slice.plan().resources().memoryBytes(),
                                 throttled,
-                                slice.slice().shape().jars().stream()
-                                        .map(SliceLauncher.Jar::build)
-                                        .toList()));
+                                slice.builds()));
             }
         }
         List<String> order = archive.dag().nodes().stream().map(Node::name).toList();
@@ -273,7 +269,7 @@ public final class Reports {
     }
 
     private static List<RunReport.Output> outputs(
-            DagArchive archive, Assignment assignment, List<RunningSlice> slices) {
+            DagArchive archive, Assignment assignment, List<SliceStatus> slices) {
         List<RunReport.Output> outputs = new ArrayList<>();
         Map<String, SliceMessage.Written> written = written(slices);
         archive.dag()
@@ -311,7 +307,7 @@ public final class Reports {
     private static RunReport.DlqFigures dlq(
             DagArchive archive,
             Assignment assignment,
-            List<RunningSlice> slices,
+            List<SliceStatus> slices,
             Map<String, SliceMessage.Figures> figures) {
         SortedMap<String, Long> byRule = new TreeMap<>();
         slices.forEach(slice ->
@@ -331,9 +327,9 @@ public final class Reports {
     }
 
     /** What the slices staged, by node. */
-    public static Map<String, SliceMessage.Written> written(List<RunningSlice> slices) {
+    public static Map<String, SliceMessage.Written> written(List<SliceStatus> slices) {
         Map<String, SliceMessage.Written> byNode = new HashMap<>();
-        for (RunningSlice slice : slices) {
+        for (SliceStatus slice : slices) {
             slice.prepared()
                     .ifPresent(it -> it.outputs().forEach(out -> byNode.put(out.node(), out)));
         }

@@ -6,8 +6,12 @@ import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.report.Diagnosis;
+import io.runink.agent.slice.ExpectedInput;
 import io.runink.agent.slice.PooledSlice;
 import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceStatus;
+import io.runink.agent.wire.RunWires;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.RemoteUri;
@@ -17,9 +21,12 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.SlicePool;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SinkTask;
 import io.runink.api.slice.SliceMessage;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +35,13 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The processes of one run: its slices, and the external commands beside them. */
+/**
+ * The processes of one run: its slices on this node, the external commands beside them, and for the
+ * node that coordinates, its guests on others.
+ */
 final class RunProcesses implements AutoCloseable {
 
     /**
@@ -41,62 +51,93 @@ final class RunProcesses implements AutoCloseable {
     private static final int SOURCES_TOGETHER =
             Math.max(2, Runtime.getRuntime().availableProcessors());
 
+    /** How long a slice may take to exit once its work is done. */
+    private static final long LEAVE_MILLIS = 5_000;
+
     private final Assignment assignment;
     private final DagArchive archive;
     private final RunServices services;
     private final EgressProxy egress;
-    private final BlockingQueue<RunningSlice.Event> events = new LinkedBlockingQueue<>();
+    private final RunWires wires;
+    private final Guests guests;
+    private final BlockingQueue<RunningSlice.Event> events;
     private final List<RunningSlice> slices = new CopyOnWriteArrayList<>();
     private final List<RunningCommand> commands = new CopyOnWriteArrayList<>();
     private final PluginBuilds builds;
     private final StartSchedule schedule;
     private final SourceBookmarks bookmarks;
+    private final long expectedBytes;
 
     RunProcesses(
             Assignment assignment,
             RunRecord record,
+            BarnImage image,
             DagArchive archive,
             RunServices services,
             SourceBookmarks bookmarks,
-            EgressProxy egress) {
+            EgressProxy egress,
+            RunWires wires,
+            RunEventQueue events) {
+        this.wires = wires;
+        this.guests = new Guests(assignment, wires);
+        this.events = events.queue();
         this.bookmarks = bookmarks;
+        this.expectedBytes = ExpectedInput.of(record, image.runs().values());
         this.assignment = assignment;
         this.archive = archive;
         this.services = services;
         this.egress = egress;
         this.builds = new PluginBuilds(services.plugins(), record.lock(), record.scenario());
-        this.schedule =
-                new StartSchedule(archive.dag(), assignment.plan().slices(), SOURCES_TOGETHER);
+        this.schedule = new StartSchedule(archive.dag(), wires.slices(), SOURCES_TOGETHER);
     }
 
-    /** Those that were started. */
-    List<RunningSlice> slices() {
-        return slices;
+    /** Opens what those on this node need. */
+    Grants grants(Path home) {
+        return Grants.open(
+                assignment,
+                archive,
+                services.secrets().apply(assignment.run()),
+                egress,
+                home,
+                services.repairs().open(assignment.replay()),
+                wires);
     }
 
-    /** Waits until something happens to one of them, or a deadline passes. */
-    void poll(Deadline deadline) throws InterruptedException {
-        deadline.poll(events);
+    /** Those that were started here, and guests that have ended. */
+    List<SliceStatus> slices() {
+        return Stream.concat(own().stream(), guests.slices()).toList();
     }
 
-    /** Ends a {@link #poll} at once. */
-    void wake() {
-        events.add(new RunningSlice.Event(""));
+    private List<SliceStatus> own() {
+        return slices.stream().map(RunningSlice::status).toList();
+    }
+
+    /** All failures, on any node. */
+    List<Diagnosis.Cause> causes() {
+        List<Diagnosis.Cause> causes = new ArrayList<>(Diagnosis.causes(own(), commands));
+        guests.causes().forEach(causes::add);
+        wires.problems().forEach(it -> causes.add(Diagnosis.Cause.known(List.of(it))));
+        return causes;
     }
 
     /** Whether any has failed. */
     boolean failed() {
-        return Diagnosis.failed(slices, commands);
+        return !causes().isEmpty();
     }
 
     /** The root cause, as far as it is known. */
     List<Problem> diagnosis() {
-        return Diagnosis.of(slices, commands);
+        return Diagnosis.of(causes());
     }
 
     /** Whether every slice has prepared what it writes. */
     boolean prepared() {
-        return slices.stream().allMatch(it -> it.prepared().isPresent());
+        return guests.ended() && slices().stream().allMatch(it -> it.prepared().isPresent());
+    }
+
+    /** Whether all other nodes have said how their slices ended. */
+    boolean guestsEnded() {
+        return guests.ended();
     }
 
     /** Whether sinks may have written to other systems. */
@@ -130,14 +171,13 @@ final class RunProcesses implements AutoCloseable {
         slices.forEach(slice -> slice.process().kill());
     }
 
-    /**
-     * Waits for the slices to leave, and ends the commands.
-     *
-     * @param millis that a slice may take which has nothing to commit in another system
-     */
-    void leave(long millis) {
+    /** Waits for the slices to leave, and ends the commands. */
+    void leave() {
         slices.forEach(slice ->
-                slice.end(slice.preparedRemotely() ? SinkSlices.COMMIT_MILLIS_MAX : millis));
+                slice.end(
+                        slice.status().preparedRemotely()
+                                ? SinkSlices.COMMIT_MILLIS_MAX
+                                : LEAVE_MILLIS));
         commands.forEach(RunningCommand::close);
     }
 
@@ -149,6 +189,7 @@ final class RunProcesses implements AutoCloseable {
 
     /** Starts the first slices and their commands, and claims them. */
     void start(Grants grants) {
+        guests.follow();
         List<SlicePlan> plans = schedule.first();
         List<PooledSlice> starting = take(plans, builds.locked(), grants);
         RuninkException failure = null;
@@ -180,13 +221,21 @@ final class RunProcesses implements AutoCloseable {
     }
 
     private List<PooledSlice> take(List<SlicePlan> plans, List<String> lock, Grants grants) {
-        return services.slices().take(plans, assignment, archive.dag(), grants.inputBytes(), lock);
+        return services.slices().take(plans, assignment, archive.dag(), inputBytes(grants), lock);
+    }
+
+    /** A node with guests opens no input either. */
+    private long inputBytes(Grants grants) {
+        return wires.coordinates()
+                        && !SlicePool.readsUnknownAmount(archive.dag(), assignment.uris())
+                ? grants.inputBytes()
+                : expectedBytes;
     }
 
     /** Starts the sources that may be read now. */
     void startNext(Grants grants) {
         Set<String> finished =
-                slices.stream()
+                own().stream()
                         .filter(it -> it.prepared().isPresent())
                         .map(it -> it.plan().name())
                         .collect(Collectors.toSet());

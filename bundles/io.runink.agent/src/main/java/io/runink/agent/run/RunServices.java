@@ -4,6 +4,7 @@ import io.runink.agent.command.CommandLauncher;
 import io.runink.agent.depot.Depot;
 import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.slice.WarmPool;
+import io.runink.agent.wire.Wires;
 import io.runink.api.barn.Barn;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.secret.SecretProvider;
@@ -19,6 +20,7 @@ import java.util.function.Function;
  * @param commands starts external commands
  * @param repairs what replays change
  * @param depot brings what other nodes have
+ * @param wires to the nodes that have other slices of a run
  */
 public record RunServices(
         Barn barn,
@@ -27,4 +29,5 @@ public record RunServices(
         WarmPool slices,
         CommandLauncher commands,
         SealedRepairs repairs,
-        Depot depot) {}
+        Depot depot,
+        Wires wires) {}

@@ -8,7 +8,6 @@ import io.runink.agent.commit.PatientBarn;
 import io.runink.agent.commit.SinkFinisher;
 import io.runink.agent.commit.SourceBookmarks;
 import io.runink.agent.egress.EgressProxy;
-import io.runink.agent.error.AgentError;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.output.StagedFiles;
 import io.runink.agent.output.StagedRows;
@@ -17,6 +16,7 @@ import io.runink.agent.report.Balances;
 import io.runink.agent.report.Diagnosis;
 import io.runink.agent.report.Reports;
 import io.runink.agent.report.StageTimer;
+import io.runink.agent.wire.RunWires;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -48,15 +48,6 @@ public final class RunSupervisor implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunSupervisor.class);
 
-    /** After the first failure, how long to wait for its root cause to show. */
-    private static final Duration DIAGNOSIS = Duration.ofMillis(400);
-
-    /** How long a command may take to end once its slice has all its rows. */
-    private static final Duration LINGERING = Duration.ofSeconds(10);
-
-    /** How long a slice may take to exit once its work is done. */
-    private static final long LEAVE_MILLIS = 5_000;
-
     private final Assignment assignment;
     private final RunRecord record;
     private final DagArchive archive;
@@ -65,10 +56,11 @@ public final class RunSupervisor implements Runnable {
     private final StageTimer stages;
     private final RunProcesses processes;
     private final SourceBookmarks bookmarks;
+    private final RunEventQueue events = new RunEventQueue();
+    private final RunWires wires;
     private final EgressProxy egress = new EgressProxy();
     private final List<Problem> warnings = new ArrayList<>();
     private volatile long inputBytes;
-    private volatile boolean cancelled;
 
     /** Whether the run is complete, and the Barn does not know yet. */
     private boolean open;
@@ -92,17 +84,30 @@ public final class RunSupervisor implements Runnable {
                         context.locks(),
                         new KeptQueues(context.home()));
         this.stages = new StageTimer("schedule", sinceRequest());
-        context.cancellations().register(assignment.run(), this::cancel);
+        context.cancellations().register(assignment.run(), events::cancel);
         BarnImage image = context.services().barn().image();
-        this.cancelled =
-                image.automation().cancelling().containsKey(assignment.run()) || !holds(image);
+        if (image.automation().cancelling().containsKey(assignment.run()) || !holds(image)) {
+            events.cancel();
+        }
         QueuedRun queued = image.automation().queue().get(assignment.run());
         this.anew = Attempts.begunBefore(queued);
         this.shared = queued != null && queued.reach() != null;
         this.bookmarks = SourceBookmarks.of(image, record, assignment, archive.dag());
+        this.wires =
+                new RunWires(
+                        context.services().wires(), assignment, assignment.agent(), events::wake);
         this.processes =
                 new RunProcesses(
-                        assignment, record, archive, context.services(), bookmarks, egress);
+                        assignment,
+                        record,
+                        image,
+                        archive,
+                        context.services(),
+                        bookmarks,
+                        egress,
+                        wires,
+                        events);
+        warnings.addAll(Guests.told(assignment));
     }
 
     /** Whether the run is still this attempt's. */
@@ -118,11 +123,6 @@ public final class RunSupervisor implements Runnable {
     /** Whether the run is committed, and something is left to do: others wait for its outputs. */
     public boolean outstanding() {
         return commit.outstanding() || open;
-    }
-
-    private void cancel() {
-        cancelled = true;
-        processes.wake();
     }
 
     /** How far the run is. */
@@ -141,6 +141,7 @@ public final class RunSupervisor implements Runnable {
             processes.close();
             egress.close();
         } finally {
+            wires.close();
             context.cancellations().remove(assignment.run());
             MDC.clear();
         }
@@ -151,14 +152,7 @@ public final class RunSupervisor implements Runnable {
         clean();
         context.events().started(assignment);
         RunReport report;
-        try (Grants grants =
-                Grants.open(
-                        assignment,
-                        archive,
-                        context.services().secrets().apply(assignment.run()),
-                        egress,
-                        context.home(),
-                        context.services().repairs().open(assignment.replay()))) {
+        try (Grants grants = processes.grants(context.home())) {
             inputBytes = grants.inputBytes();
             List<Problem> problems = work(grants);
             if (commit.decided()) {
@@ -168,7 +162,7 @@ public final class RunSupervisor implements Runnable {
                 processes.tell(new SliceMessage.Abort());
                 processes.kill();
             }
-            processes.leave(LEAVE_MILLIS);
+            processes.leave();
             if (problems.isEmpty() && commit.committed()) {
                 problems = Diagnosis.uncommitted(processes.slices());
                 if (Diagnosis.remotelyCommitted(processes.slices())) {
@@ -206,13 +200,13 @@ public final class RunSupervisor implements Runnable {
     private List<Problem> work(Grants grants) throws InterruptedException {
         try {
             commit.checkTargets();
-            Deadline timeout = Deadline.ofMillis(archive.dag().policy().timeoutMillis());
             if (!SinkFinisher.aborts(assignment).isEmpty()) {
                 context.undo().begin(assignment);
             }
             processes.start(grants);
             stages.ended("launch");
-            await(timeout, grants);
+            new WorkPhase(assignment.run(), processes, events)
+                    .await(grants, archive.dag().policy().timeoutMillis());
             stages.ended("work");
             if (processes.failed()) {
                 return processes.diagnosis();
@@ -261,42 +255,6 @@ public final class RunSupervisor implements Runnable {
 
     private boolean held() {
         return commit.visible() && !Reports.holds(processes.slices()).isEmpty();
-    }
-
-    /** Returns when all slices have prepared, or when one failed and its cause had time to show. */
-    private void await(Deadline timeout, Grants grants) throws InterruptedException {
-        Deadline lingering = Deadline.NONE;
-        while (!processes.failed()) {
-            if (cancelled) {
-                throw AgentError.CANCELLED.exception(
-                        "run '" + assignment.run() + "' was cancelled", "nothing was published");
-            }
-            processes.startNext(grants);
-            boolean prepared = processes.prepared();
-            if (prepared && processes.commandsEnded()) {
-                return;
-            }
-            if (prepared && !lingering.set()) {
-                lingering = Deadline.in(LINGERING);
-            }
-            processes.poll(timeout.orEarlier(lingering));
-            if (timeout.passed()) {
-                throw AgentError.TIMEOUT.exception(
-                        "run '"
-                                + assignment.run()
-                                + "' took longer than the "
-                                + Deadline.text(archive.dag().policy().timeoutMillis())
-                                + " that its scenario allows",
-                        "look for what keeps it, or raise @timeout; nothing was published");
-            }
-            if (lingering.passed()) {
-                throw processes.lingering();
-            }
-        }
-        Deadline silence = Deadline.in(DIAGNOSIS);
-        while (!silence.passed()) {
-            processes.poll(silence);
-        }
     }
 
     /** The report once every process has ended; a run that needs a person is held in the Barn. */

@@ -71,10 +71,10 @@ public final class SinkSlices implements SinkFinisher {
             RunningSlice slice, BlockingQueue<RunningSlice.Event> events)
             throws InterruptedException {
         Deadline deadline = Deadline.in(MESSAGE_LATE);
-        while (slice.failed().isEmpty() && !deadline.passed()) {
+        while (slice.status().failed().isEmpty() && !deadline.passed()) {
             deadline.poll(events);
         }
-        return Diagnosis.of(List.of(slice), List.of());
+        return Diagnosis.of(Diagnosis.causes(List.of(slice.status()), List.of()));
     }
 
     private List<Problem> finish(Assignment assignment, SlicePlan plan, List<SinkTask> tasks)

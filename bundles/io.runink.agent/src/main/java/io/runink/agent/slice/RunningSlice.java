@@ -148,38 +148,29 @@ public final class RunningSlice implements AutoCloseable {
         return process;
     }
 
-    /** The latest figures of its nodes. */
-    public List<SliceMessage.Figures> figures() {
-        return figures;
-    }
-
-    /** What it prepared, once it has. */
-    public Optional<SliceMessage.Prepared> prepared() {
-        return Optional.ofNullable(prepared);
-    }
-
-    /** Whether it prepared rows in another system, which it commits there if it is told to. */
-    public boolean preparedRemotely() {
-        return prepared().stream()
-                .flatMap(it -> it.outputs().stream())
-                .anyMatch(it -> it.prepared() != null);
-    }
-
     /** Whether its pipeline was built, so that its sinks may have begun to write. */
     public boolean worked() {
         return worked;
     }
 
-    /** Why it failed, if it said so. */
-    public Optional<SliceMessage.Failed> failed() {
-        return Optional.ofNullable(failed);
-    }
-
-    /** Its end, once it has ended. */
-    public Optional<SliceExit> exited() {
-        return process.exit().isDone() && !process.exit().isCompletedExceptionally()
-                ? Optional.of(process.exit().join())
-                : Optional.empty();
+    /** What is known of it now. */
+    public SliceStatus status() {
+        // First: of a slice that has ended, more may have been heard, but never less.
+        SliceExit exit =
+                process.exit().isDone() && !process.exit().isCompletedExceptionally()
+                        ? process.exit().join()
+                        : null;
+        SliceMessage.Prepared done = prepared;
+        return new SliceStatus(
+                plan,
+                process.pid(),
+                process.uid(),
+                slice.shape().isolation(),
+                slice.shape().jars().stream().map(SliceLauncher.Jar::build).toList(),
+                figures,
+                done,
+                failed,
+                exit);
     }
 
     @Override

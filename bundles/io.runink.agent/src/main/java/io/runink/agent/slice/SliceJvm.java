@@ -44,7 +44,9 @@ final class SliceJvm {
         private static final long QUICK_BYTES_MAX = 72L << 20;
 
         static Pace of(long inputBytes) {
-            return inputBytes < QUICK_BYTES_MAX ? QUICK : LONG;
+            return inputBytes != ExpectedInput.UNKNOWN && inputBytes < QUICK_BYTES_MAX
+                    ? QUICK
+                    : LONG;
         }
     }
 

@@ -140,6 +140,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
      *
      * @param run whose slices these are
      * @param dag of the run; null if they only finish what others did
+     * @param inputBytes that it reads, or {@link ExpectedInput#UNKNOWN}
      * @param lock the builds of plug-ins that the run has, as its record names them
      * @return one for each, in order
      */
@@ -151,7 +152,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             List<String> lock) {
         String herd = run.plan().herd();
         IsolationLevel isolation = run.plan().isolation();
-        boolean kept = budgetBytes > 0 && isolation != IsolationLevel.NONE;
+        boolean kept = budgetBytes > 0 && isolation != IsolationLevel.NONE && inputBytes >= 0;
         ServedPipeline pipeline = kept && dag != null ? rehearsals.pipeline(run, dag) : null;
         Map<Kind, Integer> taken = new HashMap<>();
         Set<Kind> missed = new HashSet<>();

@@ -36,8 +36,11 @@ public final class FormatVersion {
      */
     public static final int THIRD = 3;
 
+    /** Gangs: runs whose slices may work on several nodes. */
+    public static final int FOURTH = 4;
+
     /** The newest that this code reads. */
-    public static final int NEWEST = THIRD;
+    public static final int NEWEST = FOURTH;
 
     private FormatVersion() {}
 
@@ -51,6 +54,10 @@ public final class FormatVersion {
             case BarnCommand.HoldRun it when !it.bookmarks().isEmpty() -> SECOND;
             case BarnCommand.EndRun it when it.token() != null -> THIRD;
             case BarnCommand.EndRun it when it.retry() != null -> SECOND;
+            case BarnCommand.EnqueueRun it when gang(it) -> FOURTH;
+            case BarnCommand.Fire it when gang(it.run()) -> FOURTH;
+            case BarnCommand.Fill it when gang(it.run()) -> FOURTH;
+            case BarnCommand.PlaceRun it when it.guests() != null -> FOURTH;
             case BarnCommand.EnqueueRun it when placeable(it.queued()) -> THIRD;
             case BarnCommand.Fire it when placeable(it.run()) -> THIRD;
             case BarnCommand.Fill it when placeable(it.run()) -> THIRD;
@@ -95,6 +102,14 @@ public final class FormatVersion {
         };
     }
 
+    private static boolean gang(BarnCommand.@Nullable EnqueueRun run) {
+        return run != null && gang(run.queued());
+    }
+
+    private static boolean gang(QueuedRun queued) {
+        return !queued.portable().isEmpty();
+    }
+
     private static boolean placeable(BarnCommand.@Nullable EnqueueRun run) {
         return run != null && placeable(run.queued());
     }
@@ -130,6 +145,8 @@ public final class FormatVersion {
 
     private static int of(BarnRecord record) {
         return switch (record) {
+            case BarnRecord.RunQueued it when gang(it.queued()) -> FOURTH;
+            case BarnRecord.Assigned it when !it.assignment().guests().isEmpty() -> FOURTH;
             case BarnRecord.Assigned it when demands(it.assignment()) -> THIRD;
             case BarnRecord.RunOpened it when onEngine(it.run().origin()) -> THIRD;
             case BarnRecord.HerdPut it when competes(it.herd()) -> THIRD;
@@ -169,6 +186,10 @@ public final class FormatVersion {
     /** The version of a snapshot of this state. */
     public static int of(State state) {
         BarnImage image = state.image();
+        // A run with guests has its entry in the queue until it has ended.
+        if (image.automation().queue().values().stream().anyMatch(FormatVersion::gang)) {
+            return FOURTH;
+        }
         if (!image.nodes().isEmpty()
                 || image.herds().values().stream().anyMatch(FormatVersion::competes)
                 || image.automation().queue().values().stream().anyMatch(FormatVersion::placeable)

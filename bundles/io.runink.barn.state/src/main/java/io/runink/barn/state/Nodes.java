@@ -234,14 +234,13 @@ final class Nodes {
         for (Assignment assignment : image.assignments().values()) {
             RunRecord run = image.runs().get(assignment.run());
             QueuedRun queued = image.automation().queue().get(assignment.run());
-            if (!assignment.agent().equals(gone.name())
-                    || run == null
-                    || queued == null
-                    || !moves(queued)) {
+            if (!assignment.uses(gone.name()) || run == null || queued == null || !moves(queued)) {
                 continue;
             }
             if (run.status() != RunStatus.RUNNING) {
+                // Guests have done their work by then.
                 heir(run, queued, gone.name(), image)
+                        .filter(_ -> assignment.agent().equals(gone.name()))
                         .ifPresent(it -> records.add(new RunMoved(run.run(), it, 0)));
             } else if (image.automation().cancelling().containsKey(run.run())) {
                 RunQueue.refused(run.run(), image)
@@ -307,7 +306,7 @@ final class Nodes {
         return records;
     }
 
-    private static Decision unknown(String node) {
+    static Decision unknown(String node) {
         return Decision.refuse(
                 BarnError.UNKNOWN_NODE.problem(
                         "node '" + node + "' is unknown, expected one that takes runs",
@@ -327,7 +326,7 @@ final class Nodes {
                 .flatMap(it -> unfit(queued, node, it));
     }
 
-    private static Optional<Decision> unfit(QueuedRun queued, NodeState node, String why) {
+    static Optional<Decision> unfit(QueuedRun queued, NodeState node, String why) {
         return Optional.of(
                 Decision.refuse(
                         BarnError.NODE_UNFIT.problem(

@@ -5,13 +5,13 @@ import io.runink.api.barn.BarnCommand.CancelRun;
 import io.runink.api.barn.BarnCommand.EndRun;
 import io.runink.api.barn.BarnCommand.EnqueueRun;
 import io.runink.api.barn.BarnCommand.PlaceRun;
-import io.runink.api.barn.BarnCommand.Retry;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord.Assigned;
 import io.runink.api.barn.BarnRecord.RunCancelling;
 import io.runink.api.barn.BarnRecord.RunEnded;
 import io.runink.api.barn.BarnRecord.RunOpened;
 import io.runink.api.barn.BarnRecord.RunQueued;
+import io.runink.api.barn.Retry;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.NodeState;
@@ -26,7 +26,10 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.run.Standing;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Decides and replays what happens to runs that wait, are cancelled or tried again. Pure. */
@@ -66,30 +69,59 @@ final class RunQueue {
             return Decider.unknownHerd(run.herd());
         }
         Occupancy used = Occupancy.of(image.running());
+        Assignment assignment =
+                queued.assignment()
+                        .placedOn(place.agent().name())
+                        .withGuests(Objects.requireNonNullElseGet(place.guests(), TreeMap::new))
+                        .committedAt(0);
         NodeState node = image.nodes().get(place.agent().name());
         Optional<Decision> unfit =
-                node == null ? Optional.empty() : Nodes.refused(queued, run.lock(), node, used);
+                Optional.ofNullable(node)
+                        .flatMap(it -> Nodes.refused(queued, run.lock(), it, used))
+                        .or(() -> guestsRefused(assignment, queued, run.lock(), image, used));
         if (unfit.isPresent()) {
             return unfit.get();
         }
-        Usage need = Usage.of(queued.assignment().plan());
-        if (!used.fits(need, herd) || !used.fits(need, place.agent())) {
+        Usage share = assignment.shares().getOrDefault(assignment.agent(), Usage.NONE);
+        if (!used.fits(Usage.of(assignment.plan()), herd) || !used.fits(share, place.agent())) {
             return Decision.refuse(
                     BarnError.NO_ROOM.problem(
                             "run '%s' needs room that other runs of herd '%s' or on agent '%s' use"
                                     .formatted(run.run(), run.herd(), place.agent().name()),
                             "nothing needs to be done: it waits until a run ends"));
         }
-        Decision placed =
-                Decision.change(
-                        new Assigned(
-                                queued.assignment().placedOn(place.agent().name()).committedAt(0)));
+        Decision placed = Decision.change(new Assigned(assignment));
         Instant now = place.now();
         // Nodes of earlier versions, which take no runs of others, could not read it.
         return now == null || image.nodes().isEmpty()
                 ? placed
                 : placed.after(
                         List.of(new RunQueued(queued.standing(Standing.of(queued).placedAt(now)))));
+    }
+
+    /** Why some slices of a gang may not work where they are placed; empty if all may. */
+    private static Optional<Decision> guestsRefused(
+            Assignment placed,
+            QueuedRun queued,
+            List<String> lock,
+            BarnImage image,
+            Occupancy used) {
+        for (Map.Entry<String, String> guest : placed.guests().entrySet()) {
+            String name = guest.getValue();
+            NodeState node = image.nodes().get(name);
+            if (node == null) {
+                return Optional.of(Nodes.unknown(name));
+            }
+            Usage share = placed.shares().getOrDefault(name, Usage.NONE);
+            Optional<String> why =
+                    queued.portable().contains(guest.getKey())
+                            ? NodeFit.refuses(queued.asGuest(), lock, node, used, share)
+                            : Optional.of("may not have slice '" + guest.getKey() + "'");
+            if (why.isPresent()) {
+                return Nodes.unfit(queued, node, why.get());
+            }
+        }
+        return Optional.empty();
     }
 
     static Decision decide(CancelRun cancel, BarnImage image) {

@@ -11,6 +11,7 @@ import io.runink.api.barn.BarnCommand.OpenBackfill;
 import io.runink.api.barn.BarnCommand.PutDeployment;
 import io.runink.api.barn.BarnCommand.RemoveDeployment;
 import io.runink.api.barn.BarnCommand.StopBackfill;
+import io.runink.api.barn.Retry;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployment;
@@ -161,7 +162,7 @@ final class BackfillsTest {
                         "r1",
                         RunStatus.FAILED,
                         Samples.report("r1", RunStatus.FAILED),
-                        new BarnCommand.Retry("r2", Samples.START)));
+                        new Retry("r2", Samples.START)));
         assertThat(barn.image().automation().open(now())).hasSize(1);
 
         barn.submit(new BarnCommand.Assign(run(FIRST, "r2").queued().assignment()));

@@ -8,6 +8,7 @@ import io.runink.api.barn.BarnCommand.ForgetNode;
 import io.runink.api.barn.BarnCommand.JoinNode;
 import io.runink.api.barn.BarnCommand.LoseNode;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Retry;
 import io.runink.api.node.NodeState;
 import io.runink.api.node.NodeState.Status;
 import io.runink.api.plan.Assignment;
@@ -259,7 +260,7 @@ final class NodesTest {
                             run + "1",
                             RunStatus.FAILED,
                             Samples.report(run + "1", RunStatus.FAILED),
-                            new BarnCommand.Retry(run + "2", Samples.START)));
+                            new Retry(run + "2", Samples.START)));
         }
 
         assertThat(queued("r2").assignment().agent()).isEqualTo("n2");

@@ -12,6 +12,7 @@ import io.runink.api.barn.BarnCommand.PutReceiver;
 import io.runink.api.barn.BarnCommand.RaiseNotice;
 import io.runink.api.barn.BarnCommand.RemoveReceiver;
 import io.runink.api.barn.BarnCommand.ReportDelivery;
+import io.runink.api.barn.Retry;
 import io.runink.api.deploy.Moments;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
@@ -53,7 +54,7 @@ final class NoticesTest {
                         "r1",
                         RunStatus.FAILED,
                         failed("r1", "RNK-AGENT-001"),
-                        new BarnCommand.Retry("r2", now)));
+                        new Retry("r2", now)));
         assertThat(notices()).isEmpty();
 
         submit(new BarnCommand.PlaceRun("r2", NODE));

@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.EnqueueRun;
 import io.runink.api.barn.BarnCommand.JoinNode;
 import io.runink.api.barn.BarnCommand.PlaceRun;
+import io.runink.api.barn.Retry;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
 import io.runink.api.plan.Demands;
@@ -128,7 +129,7 @@ final class PlacementsTest {
                             run,
                             RunStatus.FAILED,
                             Samples.report(run, RunStatus.FAILED),
-                            new BarnCommand.Retry(run + "-2", LATER)));
+                            new Retry(run + "-2", LATER)));
         }
 
         assertThat(queued("r1-2").assignment().agent()).isEqualTo("n2");

@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Bookmark;
+import io.runink.api.barn.Retry;
 import io.runink.api.deploy.Moments;
 import io.runink.api.node.NodeState;
 import io.runink.api.plan.Assignment;
@@ -219,7 +220,7 @@ final class StateSimulationTest {
                             run,
                             RunStatus.FAILED,
                             Samples.report(run, RunStatus.FAILED),
-                            new BarnCommand.Retry("r" + random.nextInt(40), Samples.START));
+                            new Retry("r" + random.nextInt(40), Samples.START));
             case 17 ->
                     random.nextInt(4) == 0
                             ? new BarnCommand.RemoveDeployment("farm", "d" + random.nextInt(2))

@@ -73,7 +73,8 @@ final class StateTest {
 
     @Test
     void anEntryOfANewerVersionIsRefused() {
-        byte[] newer = "{\"v\":4,\"base\":0,\"items\":[]}".getBytes(StandardCharsets.UTF_8);
+        String entry = "{\"v\":%d,\"base\":0,\"items\":[]}".formatted(FormatVersion.NEWEST + 1);
+        byte[] newer = entry.getBytes(StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> LogEntry.parse(newer)).hasMessageStartingWith("RNK-BARN-027");
     }

@@ -27,7 +27,7 @@ record NodeRuns(List<String> seen, int others) {
      */
     static List<String> atWork(String node, BarnImage image) {
         return image.assignments().values().stream()
-                .filter(it -> it.agent().equals(node))
+                .filter(it -> it.uses(node))
                 .map(Assignment::run)
                 .filter(it -> {
                     RunRecord run = image.runs().get(it);

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what a scenario needs: {@code @requires} with amounts or labels, and {@code @affinity}.
- * Inside a source, step or sink, amounts are for its slice. Labels are always for the run, which
- * works on one node as a whole.
+ * Inside a source, step or sink, amounts are for its slice. Labels are always for the run, wherever
+ * its slices work.
  */
 public final class PlacementTags {
 
@@ -64,7 +64,7 @@ public final class PlacementTags {
 
     /**
      * Adds a problem for each step that a tag wants to be near to and that does not exist. To those
-     * that do, it is near: a run works on one node.
+     * that do, it is near: such a run is never parted among nodes.
      *
      * @param known names of sources, steps and sinks, and what steps do
      */
@@ -104,9 +104,10 @@ public final class PlacementTags {
         List<Tag> all = all(scenario).toList();
         List<String> labels = reader.texts(all, LABEL, LABELS);
         List<String> apart = reader.texts(all, APART, NAMES);
-        return amounts.isEmpty() && labels.isEmpty() && apart.isEmpty()
+        List<String> near = reader.texts(all, NEAR, NAMES);
+        return amounts.isEmpty() && labels.isEmpty() && apart.isEmpty() && near.isEmpty()
                 ? null
-                : new Placement(amounts, labels, apart);
+                : new Placement(amounts, labels, apart, near);
     }
 
     private static void add(SortedMap<String, Amount> amounts, String node, Amount amount) {

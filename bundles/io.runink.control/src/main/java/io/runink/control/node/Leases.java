@@ -171,7 +171,7 @@ final class Leases implements AutoCloseable {
     private void empty(NodeState node) {
         BarnImage image = barn.image();
         image.running().stream()
-                .filter(it -> it.agent().equals(node.name()))
+                .filter(it -> it.uses(node.name()))
                 .filter(it -> moves(image, it.run()))
                 .forEach(it -> barn.submit(new BarnCommand.RequeueRun(it.run(), it.token())));
     }

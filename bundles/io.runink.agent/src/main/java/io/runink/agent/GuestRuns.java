@@ -1,0 +1,70 @@
+package io.runink.agent;
+
+import io.runink.agent.run.AssignedDags;
+import io.runink.agent.run.GuestSupervisor;
+import io.runink.agent.run.RunContext;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.BarnRecord;
+import io.runink.api.plan.Assignment;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The runs of other nodes that have slices on this one, from their assignment until they are at
+ * work no more. For the thread that watches the Barn.
+ */
+final class GuestRuns implements AutoCloseable {
+
+    private final AssignedDags dags;
+    private final RunContext context;
+    private final Map<String, GuestSupervisor> supervisors = new HashMap<>();
+    private final RunThreads threads = new RunThreads();
+
+    GuestRuns(AssignedDags dags, RunContext context) {
+        this.dags = dags;
+        this.context = context;
+    }
+
+    void follow(BarnRecord record) {
+        switch (record) {
+            case BarnRecord.Assigned it -> start(it.assignment());
+            case BarnRecord.RunRequeued it -> dismiss(it.run());
+            case BarnRecord.RunCommitting it -> dismiss(it.run());
+            case BarnRecord.RunHeld it -> dismiss(it.run());
+            case BarnRecord.RunEnded it -> dismiss(it.run());
+            default -> {}
+        }
+    }
+
+    /** Catches up with changes that were missed. */
+    void follow(BarnImage image) {
+        Map.copyOf(supervisors)
+                .forEach((run, supervisor) -> {
+                    if (!supervisor.holds(image)) {
+                        dismiss(run);
+                    }
+                });
+        image.running().forEach(this::start);
+    }
+
+    private void start(Assignment assignment) {
+        String node = context.services().barn().node();
+        if (assignment.guests().containsValue(node) && !supervisors.containsKey(assignment.run())) {
+            GuestSupervisor supervisor = new GuestSupervisor(assignment, dags, context);
+            supervisors.put(assignment.run(), supervisor);
+            threads.start(assignment.run(), supervisor);
+        }
+    }
+
+    private void dismiss(String run) {
+        GuestSupervisor supervisor = supervisors.remove(run);
+        if (supervisor != null) {
+            supervisor.dismiss();
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+    }
+}

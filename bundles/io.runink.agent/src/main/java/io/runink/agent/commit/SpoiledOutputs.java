@@ -1,0 +1,41 @@
+package io.runink.agent.commit;
+
+import io.runink.agent.error.AgentError;
+import io.runink.agent.output.StagedFiles;
+import io.runink.api.error.Problem;
+import io.runink.api.run.RunRecord;
+import java.util.List;
+
+/** Looks whether what a held run staged can still be published. */
+public final class SpoiledOutputs {
+
+    private SpoiledOutputs() {}
+
+    /**
+     * What keeps it from that.
+     *
+     * @param staged those of its publications that are this home's
+     */
+    public static List<Problem> of(RunRecord held, List<RunRecord.Publication> staged) {
+        if (staged.size() < held.publications().size()) {
+            return List.of(
+                    AgentError.STAGED_CHANGED.problem(
+                            "run '"
+                                    + held.run()
+                                    + "' staged files outside of its workspace, and they belong to"
+                                    + " the home that this one was copied from",
+                            "publish it there; here, discard it with 'runi runs discard "
+                                    + held.run()
+                                    + "'"));
+        }
+        List<RunRecord.Publication> files = staged.stream().filter(it -> !it.remote()).toList();
+        return StagedFiles.changed(files).stream()
+                .map(file ->
+                        AgentError.STAGED_CHANGED.problem(
+                                "'" + file + "' is not what run '" + held.run() + "' staged",
+                                "discard the run with 'runi runs discard "
+                                        + held.run()
+                                        + "', then run it again"))
+                .toList();
+    }
+}

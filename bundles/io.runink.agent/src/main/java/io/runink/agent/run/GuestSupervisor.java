@@ -1,0 +1,136 @@
+package io.runink.agent.run;
+
+import io.runink.agent.commit.Attempts;
+import io.runink.agent.commit.PatientBarn;
+import io.runink.agent.commit.SourceBookmarks;
+import io.runink.agent.egress.EgressProxy;
+import io.runink.agent.error.AgentError;
+import io.runink.agent.grant.Grants;
+import io.runink.agent.wire.RunWires;
+import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.DagArchive;
+import io.runink.api.error.RuninkException;
+import io.runink.api.plan.Assignment;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.api.slice.SliceMessage;
+import io.runink.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/**
+ * Supervises the slices that this node has of a run that another coordinates. They stage nothing,
+ * so they take no part in the commit: they end once their rows are through, and the other node is
+ * told how. It also ends the run, and judges its {@code @timeout}.
+ */
+public final class GuestSupervisor implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuestSupervisor.class);
+
+    private final Assignment assignment;
+    private final AssignedDags dags;
+    private final RunContext context;
+    private final RunEventQueue events = new RunEventQueue();
+    private final RunWires wires;
+    private final CountDownLatch over = new CountDownLatch(1);
+
+    public GuestSupervisor(Assignment assignment, AssignedDags dags, RunContext context) {
+        this.assignment = assignment;
+        this.dags = dags;
+        this.context = context;
+        RunServices services = context.services();
+        this.wires =
+                new RunWires(services.wires(), assignment, services.barn().node(), events::wake);
+    }
+
+    /** Whether this attempt is still at work. */
+    public boolean holds(BarnImage image) {
+        RunRecord record = image.runs().get(assignment.run());
+        return record != null
+                && record.status() == RunStatus.RUNNING
+                && Attempts.holds(image, assignment);
+    }
+
+    /** The attempt needs this node no more. From any thread. */
+    public void dismiss() {
+        over.countDown();
+        events.cancel();
+    }
+
+    @Override
+    public void run() {
+        MDC.put("run", assignment.run());
+        MDC.put("herd", assignment.plan().herd());
+        try (wires) {
+            try (OutputStream told = wires.outcome()) {
+                told.write(Json.bytes(outcome()));
+            }
+            // Rows may still wait here for their consumers.
+            over.await();
+        } catch (IOException e) {
+            LOG.debug("nobody asks any more how the guests of this run ended", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            MDC.clear();
+        }
+    }
+
+    private Guests.Outcome outcome() throws InterruptedException {
+        try {
+            Barn barn = context.services().barn();
+            BarnImage image = new PatientBarn(barn).ask(barn::image);
+            RunRecord record = image.runs().get(assignment.run());
+            if (record == null || !holds(image)) {
+                throw AgentError.CANCELLED.exception(
+                        "run '" + assignment.run() + "' is at work no more",
+                        "nothing was published");
+            }
+            LOG.info("guests of node '{}' started", assignment.agent());
+            return work(record, image, dags.awaited(assignment));
+        } catch (RuninkException e) {
+            return Guests.Outcome.failed(e.problems());
+        }
+    }
+
+    private Guests.Outcome work(RunRecord record, BarnImage image, DagArchive archive)
+            throws InterruptedException {
+        RunServices services = context.services();
+        SourceBookmarks bookmarks = SourceBookmarks.of(image, record, assignment, archive.dag());
+        // Guests reach no hosts: it stays without work.
+        EgressProxy egress = new EgressProxy();
+        RunProcesses processes =
+                new RunProcesses(
+                        assignment,
+                        record,
+                        image,
+                        archive,
+                        services,
+                        bookmarks,
+                        egress,
+                        wires,
+                        events);
+        try (Grants grants = processes.grants(context.home())) {
+            processes.start(grants);
+            new WorkPhase(assignment.run(), processes, events).await(grants, 0);
+            if (!processes.failed()) {
+                processes.tell(new SliceMessage.Leave());
+                processes.leave();
+            }
+            return new Guests.Outcome(processes.slices(), processes.causes());
+        } catch (InterruptedException e) {
+            // Before its slices end: a node that stops is lost, and the run begins anew. Their
+            // broken edges would fail it instead.
+            wires.close();
+            throw e;
+        } finally {
+            processes.close();
+            egress.close();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.runink.agent.run;
+
+import io.runink.agent.error.AgentError;
+import io.runink.agent.report.Diagnosis;
+import io.runink.agent.slice.SliceStatus;
+import io.runink.agent.wire.RunWires;
+import io.runink.api.error.Problem;
+import io.runink.api.plan.Assignment;
+import io.runink.api.plan.Usage;
+import io.runink.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The slices of a run on other nodes, as the one sees them that coordinates it. */
+final class Guests {
+
+    /**
+     * How the guests on one node ended.
+     *
+     * @param slices those that were started
+     * @param causes of their failure; none if all have prepared
+     */
+    record Outcome(List<SliceStatus> slices, List<Diagnosis.Cause> causes) {
+
+        /** Of slices that could not begin. */
+        static Outcome failed(List<Problem> problems) {
+            return new Outcome(List.of(), List.of(Diagnosis.Cause.known(problems)));
+        }
+    }
+
+    private final Set<String> nodes;
+    private final RunWires wires;
+    private final Map<String, Outcome> outcomes = new ConcurrentSkipListMap<>();
+
+    /** None on a node that has guests itself. */
+    Guests(Assignment assignment, RunWires wires) {
+        this.nodes = wires.coordinates() ? Set.copyOf(assignment.guests().values()) : Set.of();
+        this.wires = wires;
+    }
+
+    /** Begins to wait for their ends. Their agents start them, on the same assignment. */
+    void follow() {
+        for (String node : nodes) {
+            wires.awaitOutcome(node, json -> outcomes.put(node, read(node, json)));
+        }
+    }
+
+    private static Outcome read(String node, byte[] json) {
+        try {
+            return Json.read(json, Outcome.class);
+        } catch (IllegalArgumentException e) {
+            return Outcome.failed(
+                    List.of(
+                            AgentError.DEFECT.problem(
+                                    "what node '" + node + "' says of its slices cannot be read",
+                                    "report this, unless the nodes differ in version")));
+        }
+    }
+
+    /** Whether every node has said how they ended. */
+    boolean ended() {
+        return outcomes.size() == nodes.size();
+    }
+
+    /** Those that have ended. */
+    Stream<SliceStatus> slices() {
+        return outcomes.values().stream().flatMap(it -> it.slices().stream());
+    }
+
+    /** Their failures. */
+    Stream<Diagnosis.Cause> causes() {
+        return outcomes.values().stream().flatMap(it -> it.causes().stream());
+    }
+
+    /** Tells in the report where slices worked: their process ids and logs are of those nodes. */
+    static List<Problem> told(Assignment assignment) {
+        if (assignment.guests().isEmpty()) {
+            return List.of();
+        }
+        String where =
+                assignment.guests().entrySet().stream()
+                        .map(it -> "slice '" + it.getKey() + "' on '" + it.getValue() + "'")
+                        .collect(Collectors.joining(", "));
+        return List.of(
+                AgentError.SEVERAL_NODES.problem(
+                        "no node can hold this run, so it had several: %s, the rest on '%s'"
+                                .formatted(where, assignment.agent()),
+                        "nothing needs to be done; it is faster on a node with "
+                                + Usage.of(assignment.plan()).text(false)));
+    }
+}

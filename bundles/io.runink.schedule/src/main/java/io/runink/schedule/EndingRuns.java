@@ -1,0 +1,114 @@
+package io.runink.schedule;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+
+/** Names the runs at work whose end would let another start, by trying it. */
+final class EndingRuns {
+
+    private static final Comparator<Working> FIRST_TO_END =
+            Comparator.comparingLong(Working::ends).thenComparing(Working::run);
+
+    private final ClusterIndex index;
+    private final BooleanSupplier starts;
+
+    /**
+     * Tries nothing yet.
+     *
+     * @param starts whether the run starts, as the index is then
+     */
+    EndingRuns(ClusterIndex index, BooleanSupplier starts) {
+        this.index = index;
+        this.starts = starts;
+    }
+
+    /** The run whose end would do, or the few on one node; empty if there are none. */
+    String on(IntPredicate suited) {
+        List<Working> all = atWork(suited);
+        for (Working one : all) {
+            if (startsAfter(List.of(one))) {
+                return words(List.of(one));
+            }
+        }
+        return all.stream()
+                .flatMap(Working::parts)
+                .map(Working::node)
+                .filter(it -> it != NodeTable.NOWHERE && suited.test(it))
+                .distinct()
+                .limit(Explanation.NAMED_MAX)
+                .map(node ->
+                        fewOf(
+                                index.nodes().working(node).stream()
+                                        .map(this::whole)
+                                        .sorted(FIRST_TO_END)
+                                        .toList()))
+                .filter(it -> !it.isEmpty())
+                .min(Comparator.comparingInt(List::size))
+                .map(EndingRuns::words)
+                .orElse("");
+    }
+
+    /** The same for a gang, which may wait for runs on several nodes. */
+    String onSeveral(IntPredicate suited) {
+        String one = on(suited);
+        return one.isEmpty() ? words(fewOf(atWork(suited))) : one;
+    }
+
+    private List<Working> atWork(IntPredicate suited) {
+        return index.working().stream()
+                .filter(run ->
+                        run.parts()
+                                .anyMatch(it ->
+                                        it.node() != NodeTable.NOWHERE && suited.test(it.node())))
+                .sorted(FIRST_TO_END)
+                .limit(Explanation.TRIED_MAX)
+                .toList();
+    }
+
+    /** A gang ends on all of its nodes. */
+    private Working whole(Working part) {
+        return Objects.requireNonNull(index.working(part.run()));
+    }
+
+    /** Those whose end would do, without one that need not end; none if too many. */
+    private List<Working> fewOf(List<Working> runs) {
+        List<Working> some = new ArrayList<>();
+        for (Working it : runs) {
+            some.add(it);
+            if (startsAfter(some)) {
+                for (Working one : List.copyOf(some)) {
+                    some.remove(one);
+                    if (!startsAfter(some)) {
+                        some.add(one);
+                    }
+                }
+                return some;
+            }
+            if (some.size() == Explanation.NAMED_MAX) {
+                break;
+            }
+        }
+        return List.of();
+    }
+
+    private boolean startsAfter(List<Working> ended) {
+        ended.forEach(index::end);
+        boolean started = starts.getAsBoolean();
+        ended.forEach(index::start);
+        return started;
+    }
+
+    private static String words(List<Working> runs) {
+        String begin = "it would start now if " + (runs.size() == 1 ? "run '" : "runs '");
+        return runs.isEmpty()
+                ? ""
+                : runs.stream()
+                        .map(Working::run)
+                        .collect(Collectors.joining("', '", begin, "' ended"));
+    }
+}
