@@ -21,11 +21,11 @@ final class GangSearch {
     private final Gang gang;
     private final NodeSet suited;
 
-    private GangSearch(NodeTable nodes, RunClass those, Gang gang) {
+    private GangSearch(NodeTable nodes, RunClass those) {
         this.nodes = nodes;
         this.those = those;
-        this.gang = gang;
-        QueuedRun guest = Objects.requireNonNull(those.first()).asGuest();
+        this.gang = Objects.requireNonNull(those.needs().gang());
+        QueuedRun guest = Objects.requireNonNull(those.first()).run().asGuest();
         this.suited = nodes.suiting(guest, RunClass.Terms.of(guest, those.needs().terms().lock()));
     }
 
@@ -34,8 +34,7 @@ final class GangSearch {
      * do, and wait for it: rows cost more between nodes than in shared memory.
      */
     static @Nullable GangSearch of(NodeTable nodes, RunClass those) {
-        Gang gang = those.needs().gang();
-        return gang == null || nodes.everFits(those) ? null : new GangSearch(nodes, those, gang);
+        return those.gang() && !nodes.everFits(those) ? new GangSearch(nodes, those) : null;
     }
 
     /** Whether such a run has room now, on one node or as a gang. */

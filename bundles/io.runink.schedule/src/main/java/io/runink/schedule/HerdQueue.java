@@ -20,12 +20,16 @@ final class HerdQueue {
     private boolean claims;
     private Usage used = Usage.NONE;
 
+    /** Of its quota: asked for each class in each decision, and changed by a few runs. */
+    private Usage left = Usage.NONE;
+
     /** Whether a class of it was seen that competes. */
     boolean competes;
 
     /** What a run needs that waits long for the quota, in the present decision. */
     private Usage kept = Usage.NONE;
 
+    private boolean keeps;
     private Priority keptFor = Priority.BACKFILL;
 
     HerdQueue(String name) {
@@ -45,6 +49,7 @@ final class HerdQueue {
         herd = now;
         quota = now == null ? Usage.NONE : Usage.quota(now);
         guaranteed = now == null ? Usage.NONE : Usage.guaranteed(now);
+        left = quota.minus(used);
         claims = !guaranteed.equals(Usage.NONE);
     }
 
@@ -63,6 +68,7 @@ final class HerdQueue {
 
     void start(Working run) {
         used = used.plus(run.need());
+        left = quota.minus(used);
         if (run.backfill()) {
             backfills.add(run);
         }
@@ -70,6 +76,7 @@ final class HerdQueue {
 
     void end(Working run) {
         used = used.minus(run.need());
+        left = quota.minus(used);
         if (run.backfill()) {
             backfills.remove(run);
         }
@@ -77,22 +84,24 @@ final class HerdQueue {
 
     /** Keeps a part of the quota for a run, except from more urgent ones. */
     void keep(RunClass those) {
+        keeps = true;
         kept = those.room();
         keptFor = those.needs().priority();
     }
 
     void keepNothing() {
-        kept = Usage.NONE;
+        keeps = false;
     }
 
     boolean keeps() {
-        return !kept.equals(Usage.NONE);
+        return keeps;
     }
 
     /** Whether its quota has room for one more such run. */
     boolean fits(RunClass those) {
-        Usage taken = those.needs().priority().compareTo(keptFor) < 0 ? used : used.plus(kept);
-        return taken.plus(those.room()).fitsIn(quota);
+        Usage need = those.room();
+        boolean yields = keeps && those.needs().priority().compareTo(keptFor) >= 0;
+        return (yields ? need.plus(kept) : need).fitsIn(left);
     }
 
     /** Whether its quota has room for that much more, once some of its runs have ended. */

@@ -97,7 +97,7 @@ final class KeptRoom {
                 .map(Gang.Layout::shares)
                 .orElseGet(TreeMap::new)
                 .forEach((node, share) ->
-                        keep(those.turn(), foreseen(those, nodes.number(node), share)));
+                        keep(those.turn().run(), foreseen(those, nodes.number(node), share)));
     }
 
     /** Decides where room is kept if that could be a node; false if it is decided already. */
@@ -121,7 +121,7 @@ final class KeptRoom {
 
     /** The first of the nodes that are compared for a run. */
     private int start(RunClass those) {
-        return Math.floorMod(those.turn().run().hashCode(), Math.max(1, nodes.size()));
+        return Math.floorMod(those.turn().id().hashCode(), Math.max(1, nodes.size()));
     }
 
     /** The nodes that are compared for a run. */
@@ -150,7 +150,7 @@ final class KeptRoom {
                 .filter(it -> isOpen(it) && !nodes.meets(those, it))
                 .mapToObj(it -> foreseen(those, it, those.room()))
                 .min(Slot.ORDER)
-                .ifPresent(it -> keep(those.turn(), it));
+                .ifPresent(it -> keep(those.turn().run(), it));
     }
 
     /** Keeps the room of a node for a run. */
@@ -184,15 +184,13 @@ final class KeptRoom {
             return new Slot(those, node, now, memory, cpu);
         }
         List<Working> working = new ArrayList<>(nodes.working(node));
+        working.removeIf(it -> it.ends() == Working.NEVER);
         working.sort(Comparator.comparingLong(Working::ends).thenComparing(Working::run));
         long freeMemory = memory;
         long freeCpu = cpu;
         for (Working it : working) {
             freeMemory += it.need().memoryBytes();
             freeCpu += it.need().cpuMillis();
-            if (it.ends() == Working.NEVER) {
-                break;
-            }
             if (freeMemory >= 0 && freeCpu >= 0) {
                 return new Slot(those, node, Math.max(now, it.ends()), freeMemory, freeCpu);
             }

@@ -120,7 +120,7 @@ final class Round {
     /** Finds who could start, or stop others, and keeps room for those who wait long. */
     private void gather() {
         for (RunClass it : index.classes()) {
-            it.next = undecided(it, it.next);
+            it.next = undecided(it.next);
             it.starts = it.next != null && mayStart(it);
             if (it.starts || (it.next != null && Preemption.allowed(it))) {
                 contenders.add(it);
@@ -138,11 +138,8 @@ final class Round {
     private List<RunClass> patient() {
         List<RunClass> patient = new ArrayList<>();
         for (RunClass it : index.classes()) {
-            QueuedRun next = it.next;
-            if (next != null
-                    && !it.starts
-                    && !it.backfill()
-                    && next.notBefore().isBefore(patience)) {
+            Turn next = it.next;
+            if (next != null && !it.starts && !it.backfill() && next.waitsSinceBefore(patience)) {
                 oldest(patient, it);
             }
         }
@@ -157,10 +154,10 @@ final class Round {
         });
     }
 
-    private @Nullable QueuedRun undecided(RunClass those, @Nullable QueuedRun from) {
-        QueuedRun next = from;
-        while (next != null && !decided.isEmpty() && decided.contains(next.run())) {
-            next = those.after(next);
+    private @Nullable Turn undecided(@Nullable Turn from) {
+        Turn next = from;
+        while (next != null && !decided.isEmpty() && decided.contains(next.id())) {
+            next = next.following;
         }
         return next;
     }
@@ -168,12 +165,12 @@ final class Round {
     /** Adds one that waits long to the few that have waited longest, in their order. */
     private void oldest(List<RunClass> patient, RunClass added) {
         boolean late =
-                patient.size() == FAVOURED_MAX && !older(added.turn(), patient.getLast().turn());
+                patient.size() == FAVOURED_MAX && !added.turn().olderThan(patient.getLast().turn());
         if (late || !added.herd().everFits(added.room()) || !GangSearch.everFits(nodes, added)) {
             return;
         }
         int place = patient.size();
-        while (place > 0 && older(added.turn(), patient.get(place - 1).turn())) {
+        while (place > 0 && added.turn().olderThan(patient.get(place - 1).turn())) {
             place--;
         }
         if (place < FAVOURED_MAX) {
@@ -184,11 +181,6 @@ final class Round {
         }
     }
 
-    private static boolean older(QueuedRun one, QueuedRun other) {
-        int since = one.notBefore().compareTo(other.notBefore());
-        return since == 0 ? one.run().compareTo(other.run()) < 0 : since < 0;
-    }
-
     private void keepRoom(RunClass those) {
         HerdQueue herd = those.herd();
         if (herd.fits(those.room(), Usage.NONE)) {
@@ -197,7 +189,7 @@ final class Round {
             // It keeps others of its herd back, nobody else.
             herd.keep(those);
             keepers.add(herd);
-            kept.keepQuota(those.turn());
+            kept.keepQuota(those.turn().run());
         }
     }
 
@@ -223,10 +215,10 @@ final class Round {
             return false;
         }
         RunClass turn = first(best);
-        QueuedRun run = turn.turn();
+        QueuedRun run = turn.turn().run();
         QueuedRun placed = turn.starts ? placed(turn, run) : null;
         if (placed != null && place(turn, placed)) {
-            turn.next = undecided(turn, turn.after(run));
+            turn.next = undecided(turn.turn().following);
         } else {
             contenders.remove(turn);
             if (Preemption.allowed(turn)) {
@@ -242,7 +234,7 @@ final class Round {
         RunClass first = null;
         for (RunClass it : contenders) {
             if (it.herd().equals(herd)
-                    && (first == null || FairShare.ORDER.compare(it.turn(), first.turn()) < 0)) {
+                    && (first == null || it.turn().compareTo(first.turn()) < 0)) {
                 first = it;
             }
         }
@@ -257,7 +249,7 @@ final class Round {
         }
         long at = now.toEpochMilli();
         int share = Double.compare(one.share(nodes, at), other.share(nodes, at));
-        return share != 0 ? share : FairShare.ORDER.compare(first(one).turn(), first(other).turn());
+        return share != 0 ? share : first(one).turn().compareTo(first(other).turn());
     }
 
     private int nodeFor(RunClass those, QueuedRun run) {
@@ -360,9 +352,9 @@ final class Round {
     private @Nullable Instant youngest() {
         Instant youngest = null;
         for (RunClass it : index.classes()) {
-            QueuedRun next = it.next;
-            if (next != null && !next.notBefore().isBefore(patience)) {
-                youngest = earlier(youngest, next.notBefore());
+            Turn next = it.next;
+            if (next != null && !next.waitsSinceBefore(patience)) {
+                youngest = earlier(youngest, next.run().notBefore());
             }
         }
         return youngest;

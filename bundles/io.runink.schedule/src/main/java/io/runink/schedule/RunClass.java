@@ -66,11 +66,16 @@ final class RunClass {
     private final Needs needs;
     private final HerdQueue herd;
     private final RoomSearch search;
-    private final NavigableSet<QueuedRun> runs = new TreeSet<>(FairShare.ORDER);
-    private @Nullable QueuedRun first;
+    private final boolean gang;
+
+    /** In their order, in which each also names the next. */
+    private final NavigableSet<Turn> runs = new TreeSet<>();
+
+    private @Nullable Turn first;
+    private @Nullable Turn last;
 
     /** The run whose turn is next in the present decision; null if there is none. */
-    @Nullable QueuedRun next;
+    @Nullable Turn next;
 
     /** Whether there is room for that run in the present decision, as far as is known. */
     boolean starts;
@@ -79,10 +84,11 @@ final class RunClass {
         this.needs = needs;
         this.herd = herd;
         this.search = search;
+        this.gang = needs.gang() != null;
     }
 
     /** The run whose turn it is, of a class that competes. */
-    QueuedRun turn() {
+    Turn turn() {
         return Objects.requireNonNull(next);
     }
 
@@ -112,21 +118,42 @@ final class RunClass {
         return search;
     }
 
+    /** Whether they may be parted among nodes. */
+    boolean gang() {
+        return gang;
+    }
+
+    /** Most runs come last and go first: nobody is searched for then. */
     void add(QueuedRun run) {
-        runs.add(run);
-        first = runs.first();
+        Turn added = new Turn(run);
+        Turn before = last != null && last.compareTo(added) < 0 ? last : runs.lower(added);
+        if (before == null) {
+            added.following = first;
+            first = added;
+        } else {
+            added.following = before.following;
+            before.following = added;
+        }
+        last = added.following == null ? added : last;
+        runs.add(added);
     }
 
     void remove(QueuedRun run) {
-        runs.remove(run);
-        first = runs.isEmpty() ? null : runs.first();
+        Turn head = Objects.requireNonNull(first);
+        if (head.id().equals(run.run())) {
+            runs.removeFirst();
+            first = head.following;
+            last = first == null ? null : last;
+            return;
+        }
+        Turn before = Objects.requireNonNull(runs.lower(new Turn(run)));
+        Turn gone = Objects.requireNonNull(before.following);
+        runs.remove(gone);
+        before.following = gone.following;
+        last = before.following == null ? before : last;
     }
 
-    @Nullable QueuedRun first() {
+    @Nullable Turn first() {
         return first;
-    }
-
-    @Nullable QueuedRun after(QueuedRun run) {
-        return runs.higher(run);
     }
 }
