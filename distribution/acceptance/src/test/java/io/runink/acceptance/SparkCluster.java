@@ -55,7 +55,11 @@ final class SparkCluster implements AutoCloseable {
         Files.createDirectory(home.resolve("conf"));
         Files.writeString(
                 home.resolve("conf/spark-defaults.conf"),
-                "spark.driver.host 127.0.0.1\nspark.driver.bindAddress 127.0.0.1\n");
+                """
+                spark.driver.host 127.0.0.1
+                spark.driver.bindAddress 127.0.0.1
+                spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+                """);
         start("master", "master.Master", "--port", "" + port, "--webui-port", "0");
         await("master", "Successfully started service 'sparkMaster'");
         for (String worker : List.of("worker-1", "worker-2")) {

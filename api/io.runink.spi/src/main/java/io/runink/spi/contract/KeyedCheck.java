@@ -21,7 +21,7 @@ public interface KeyedCheck extends Check {
 
     /**
      * Says where keys go, before any row comes. Of the rows that have the same key, those behind
-     * the first that holds it may be left out. What is gathered does not depend on any answer.
+     * the first that holds it are left out. What is gathered does not depend on any answer.
      */
     void gather(Keys keys);
 

@@ -88,8 +88,9 @@ public record RunnerCommand(Path lib, String uri, String home) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         if (!uri.startsWith("local:")) {
-            // It hands files and answers on; the rows are elsewhere.
-            command.add("-Xmx1g");
+            // It hands files and answers on; the rows are elsewhere. So it runs much code a few
+            // times, on which the optimising compiler only spends processor time.
+            command.addAll(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         }
         OPENED.forEach(it -> command.add("--add-opens=java.base/" + it + "=ALL-UNNAMED"));
         command.add("--sun-misc-unsafe-memory-access=allow");

@@ -2,8 +2,10 @@ package io.runink.slice.part;
 
 import io.runink.api.slice.KeyAnswers;
 import io.runink.api.slice.KeyChunk;
+import io.runink.slice.host.GrantedSpill;
+import io.runink.spill.RowBytes;
+import io.runink.spill.SpilledKeySet;
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,74 +14,97 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Answers which keys of later parts a row of an earlier one holds. What is for one part is written
- * in chunks, those of all parts to one file.
+ * Answers which keys of later parts a row of an earlier one holds, by the same set of keys that
+ * {@code unique} has on a node. What is for one part is written in chunks, those of all to one
+ * file.
  */
 public final class EarlierKeys {
 
     private static final int CHUNK_BYTES = 64 * 1024;
 
-    private EarlierKeys() {}
+    /** Room for two million keys; more spill to the disk of the engine's machine. */
+    private static final long MEMORY_BYTES = 32 << 20;
+
+    private final SpilledKeySet held;
+    private final Path file;
+    private final OutputStream output;
+    private final List<KeyChunk> chunks = new ArrayList<>();
+    private final SortedMap<Integer, Long> digests = new TreeMap<>();
+    private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+    private final RowBytes key = new RowBytes();
+
+    /** Where the keys begin that are looked for together. */
+    private final int[] noted = new int[SpilledKeySet.NOTED_MAX];
+
+    private int part;
+    private long written;
+
+    private EarlierKeys(SpilledKeySet held, Path file, OutputStream output) {
+        this.held = held;
+        this.file = file;
+        this.output = output;
+    }
 
     /**
      * Reads the keys that an engine brought together.
      *
-     * @param records each a key and whether its row holds it, in order
+     * @param records {@link KeyBlock}s, in order: so a part's own row never seems an earlier one
      */
     public static KeyAnswers of(Iterator<byte[][]> records, Path file) throws IOException {
-        Map<Integer, ByteArrayOutputStream> open = new TreeMap<>();
-        List<KeyChunk> chunks = new ArrayList<>();
-        SortedMap<Integer, Long> digests = new TreeMap<>();
-        long written = 0;
-        byte[] key = new byte[0];
-        int holder = Integer.MAX_VALUE;
-        try (OutputStream output = Files.newOutputStream(file)) {
+        FileGrant scratch = FileGrant.scratchSpace();
+        try (OutputStream output = Files.newOutputStream(file);
+                SpilledKeySet held =
+                        new SpilledKeySet(
+                                MEMORY_BYTES,
+                                new GrantedSpill(scratch.scratch(), Long.MAX_VALUE))) {
+            EarlierKeys earlier = new EarlierKeys(held, file, output);
             while (records.hasNext()) {
                 byte[][] record = records.next();
-                byte[] next = PartKeys.keyOf(record[0]);
-                int part = PartKeys.partOf(record[0]);
-                if (!Arrays.equals(key, next)) {
-                    key = next;
-                    holder = Integer.MAX_VALUE;
-                }
-                if (part > holder) {
-                    ByteArrayOutputStream into =
-                            open.computeIfAbsent(part, _ -> new ByteArrayOutputStream());
-                    write(key, into);
-                    // Never the number of a part without any.
-                    digests.merge(part, (1L << 32) + Arrays.hashCode(key), Long::sum);
-                    if (into.size() >= CHUNK_BYTES) {
-                        chunks.add(new KeyChunk(part, file.toString(), written, into.size()));
-                        written += into.size();
-                        into.writeTo(output);
-                        into.reset();
-                    }
-                } else if (record[1][0] != 0) {
-                    holder = part;
-                }
+                earlier.read(KeyBlock.part(record[0]), KeyBlock.holds(record[0]), record[1]);
             }
-            for (Map.Entry<Integer, ByteArrayOutputStream> left : open.entrySet()) {
-                int size = left.getValue().size();
-                if (size > 0) {
-                    chunks.add(new KeyChunk(left.getKey(), file.toString(), written, size));
-                    written += size;
-                    left.getValue().writeTo(output);
-                }
-            }
+            earlier.flush();
+            return new KeyAnswers(earlier.chunks, earlier.digests);
+        } finally {
+            scratch.close();
         }
-        return new KeyAnswers(chunks, digests);
     }
 
-    /** The number of the rule, the length of the key, and the key. */
-    private static void write(byte[] ruleAndKey, ByteArrayOutputStream into) throws IOException {
-        DataOutputStream output = new DataOutputStream(into);
-        output.write(ruleAndKey, 0, 4);
-        output.writeInt(ruleAndKey.length - 4);
-        output.write(ruleAndKey, 4, ruleAndKey.length - 4);
+    private void read(int of, boolean holds, byte[] keys) throws IOException {
+        if (of != part || chunk.size() >= CHUNK_BYTES) {
+            flush();
+            part = of;
+        }
+        int at = 0;
+        while (at < keys.length) {
+            for (int count = 0; at < keys.length && !held.full(); count++) {
+                int end = KeyBlock.end(keys, at);
+                key.clear();
+                key.put(keys, at, end - at);
+                held.note(key, holds);
+                noted[count] = at;
+                at = end;
+            }
+            held.settle(number -> answer(keys, noted[number]));
+        }
+    }
+
+    private void answer(byte[] keys, int from) {
+        byte[] found = Arrays.copyOfRange(keys, from, KeyBlock.end(keys, from));
+        chunk.writeBytes(found);
+        // Never the number of a part without any.
+        digests.merge(part, (1L << 32) + Arrays.hashCode(found), Long::sum);
+    }
+
+    private void flush() throws IOException {
+        if (chunk.size() > 0) {
+            chunks.add(new KeyChunk(part, file.toString(), written, chunk.size()));
+            written += chunk.size();
+            chunk.writeTo(output);
+            chunk.reset();
+        }
     }
 }

@@ -8,18 +8,18 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a part. They are gathered as records that an engine brings together: the number of
- * the rule, the key, then the part, so that of equal keys the one of the earliest part comes first.
+ * The keys of a part. They are gathered in {@link KeyBlock}s, by their hash, which an engine brings
+ * together in the order of the parts. A record for each key would have it encode and sort them all.
  */
 public final class PartKeys implements AutoCloseable {
 
@@ -29,13 +29,13 @@ public final class PartKeys implements AutoCloseable {
      */
     private static final int BUCKETS_MAX = 64;
 
-    private static final byte[] HOLDS = {1};
-    private static final byte[] LACKS = {0};
-
-    private final int part;
     private final int buckets;
     private final Path path;
     private final Map<Integer, KeyedCheck> checks = new HashMap<>();
+
+    /** For each bucket that of keys which their rows do not hold, then that of the others. */
+    private final KeyBlock[] blocks;
+
     private @Nullable RecordFile file;
     private long digest;
 
@@ -46,9 +46,10 @@ public final class PartKeys implements AutoCloseable {
      * @param path of the file that they are gathered in, made if there is any key to gather
      */
     public PartKeys(int part, int parts, Path path) {
-        this.part = part;
         this.buckets = buckets(parts);
         this.path = path;
+        this.blocks = new KeyBlock[2 * buckets];
+        Arrays.setAll(blocks, it -> new KeyBlock(part, it % 2 == 1));
     }
 
     /** How many tasks bring the keys of so many parts together. */
@@ -68,13 +69,8 @@ public final class PartKeys implements AutoCloseable {
         check.gather((key, length, holds) -> add(rule, key, length, holds));
     }
 
-    private void add(int rule, byte[] key, int length, boolean holds) {
-        byte[] record =
-                ByteBuffer.allocate(length + 8)
-                        .putInt(rule)
-                        .put(key, 0, length)
-                        .putInt(part)
-                        .array();
+    /** The nodes of a part may work in several threads. */
+    private synchronized void add(int rule, byte[] key, int length, boolean holds) {
         int hash = rule;
         for (int i = 0; i < length; i++) {
             hash = 31 * hash + key[i];
@@ -82,15 +78,19 @@ public final class PartKeys implements AutoCloseable {
         hash *= 0x9E3779B9;
         // A sum, since several threads may change the order of batches but not what is in them.
         digest += (hash * 31L + length) * (holds ? 3 : 1);
-        RecordFile into = file;
-        if (into == null) {
-            throw new IllegalStateException("no check was bound");
+        int block = 2 * ((hash >>> 1) % buckets) + (holds ? 1 : 0);
+        blocks[block].add(rule, key, length);
+        if (blocks[block].full()) {
+            try {
+                flush(block);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
-        try {
-            into.add((hash >>> 1) % buckets, record, holds ? HOLDS : LACKS);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    }
+
+    private void flush(int block) throws IOException {
+        blocks[block].moveTo(Objects.requireNonNull(file, "no check was bound"), block / 2);
     }
 
     /** Tells the checks what rows of earlier parts hold; before any row comes. */
@@ -122,20 +122,12 @@ public final class PartKeys implements AutoCloseable {
         return digest;
     }
 
-    /** The rule and the key of a record. */
-    static byte[] keyOf(byte[] record) {
-        return Arrays.copyOf(record, record.length - 4);
-    }
-
-    /** The part of a record. */
-    static int partOf(byte[] record) {
-        return ByteBuffer.wrap(record, record.length - 4, 4).getInt();
-    }
-
     @Override
     public void close() throws IOException {
-        if (file != null) {
-            file.close();
+        try (RecordFile _ = file) {
+            for (int block = 0; file != null && block < blocks.length; block++) {
+                flush(block);
+            }
         }
     }
 }
