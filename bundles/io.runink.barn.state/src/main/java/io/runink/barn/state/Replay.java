@@ -32,7 +32,6 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +43,6 @@ public final class Replay {
 
     /** Ended runs kept; older ones are forgotten, so that the image stays bounded. */
     static final int ENDED_RUNS = 1000;
-
-    private static final Comparator<RunRecord> OLDEST_FIRST =
-            Comparator.comparing(RunRecord::started).thenComparing(RunRecord::run);
 
     private Replay() {}
 
@@ -200,21 +196,33 @@ public final class Replay {
                 persistent(image.assignments()).minus(ended.run()));
     }
 
+    /**
+     * Runs end one at a time, so one is too many at most: sorting all was a third of the Barn's
+     * work.
+     */
     private static SortedMap<String, RunRecord> bounded(SortedMap<String, RunRecord> runs) {
         if (runs.size() <= ENDED_RUNS) {
             return runs;
         }
-        List<RunRecord> ended =
-                runs.values().stream()
-                        .filter(run -> run.status().ended())
-                        .sorted(OLDEST_FIRST)
-                        .toList();
-        return persistent(runs)
-                .minusAll(
-                        ended.stream()
-                                .limit(Math.max(0, ended.size() - ENDED_RUNS))
-                                .map(RunRecord::run)
-                                .toList());
+        int ended = 0;
+        RunRecord oldest = null;
+        for (RunRecord run : runs.values()) {
+            if (run.status().ended()) {
+                ended++;
+                oldest = oldest == null || older(run, oldest) ? run : oldest;
+            }
+        }
+        if (oldest == null || ended <= ENDED_RUNS) {
+            return runs;
+        }
+        SortedMap<String, RunRecord> fewer = persistent(runs).minus(oldest.run());
+        // A snapshot of another version may have more, and all nodes must agree.
+        return ended == ENDED_RUNS + 1 ? fewer : bounded(fewer);
+    }
+
+    /** Of two that started at once, the one with the lower id is met first, and is the older. */
+    private static boolean older(RunRecord run, RunRecord before) {
+        return run.started().isBefore(before.started());
     }
 
     static SortedMap<String, RunRecord> moved(
