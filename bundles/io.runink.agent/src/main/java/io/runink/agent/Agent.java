@@ -142,7 +142,7 @@ final class Agent implements RunMonitor, AutoCloseable {
                 .completeOnTimeout(null, FIRST_ATTEMPTS_SECONDS, TimeUnit.SECONDS)
                 .join();
         copies.follow(image);
-        watch = barn.watch(image.revision(), change -> onChange(change.record()));
+        watch = barn.watch(image.revision(), this::onChange);
     }
 
     private List<Assignment> recover(BarnImage image) {
@@ -187,10 +187,10 @@ final class Agent implements RunMonitor, AutoCloseable {
         return problems;
     }
 
-    private void onChange(BarnRecord record) {
-        copies.follow(record);
-        guests.follow(record);
-        switch (record) {
+    private void onChange(Barn.Change change) {
+        copies.follow(change.record());
+        guests.follow(change);
+        switch (change.record()) {
             case BarnRecord.Assigned it -> start(it.assignment(), () -> supervise(it.assignment()));
             case BarnRecord.RunReleased it -> released(it.run());
             case BarnRecord.RunCancelling it -> context.cancellations().cancel(it.run());

@@ -3,6 +3,7 @@ package io.runink.agent;
 import io.runink.agent.run.AssignedDags;
 import io.runink.agent.run.GuestSupervisor;
 import io.runink.agent.run.RunContext;
+import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.plan.Assignment;
@@ -25,10 +26,10 @@ final class GuestRuns implements AutoCloseable {
         this.context = context;
     }
 
-    void follow(BarnRecord record) {
-        switch (record) {
+    void follow(Barn.Change change) {
+        switch (change.record()) {
             case BarnRecord.Assigned it -> start(it.assignment());
-            case BarnRecord.RunRequeued it -> dismiss(it.run());
+            case BarnRecord.RunRequeued it -> requeued(it.run(), change.revision());
             case BarnRecord.RunCommitting it -> dismiss(it.run());
             case BarnRecord.RunHeld it -> dismiss(it.run());
             case BarnRecord.RunEnded it -> dismiss(it.run());
@@ -53,6 +54,14 @@ final class GuestRuns implements AutoCloseable {
             GuestSupervisor supervisor = new GuestSupervisor(assignment, dags, context);
             supervisors.put(assignment.run(), supervisor);
             threads.start(assignment.run(), supervisor);
+        }
+    }
+
+    /** An image that was read to catch up may have shown the next attempt already. */
+    private void requeued(String run, long revision) {
+        GuestSupervisor supervisor = supervisors.get(run);
+        if (supervisor != null && supervisor.token() < revision) {
+            dismiss(run);
         }
     }
 

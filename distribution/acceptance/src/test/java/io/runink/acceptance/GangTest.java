@@ -1,6 +1,7 @@
 package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -68,6 +69,9 @@ final class GangTest {
     private static final List<Runi> nodes = new ArrayList<>();
     private static Runi first;
 
+    /** What each node offers. */
+    private static int cores;
+
     /** More than half of a node, beside which a source and a sink still fit. */
     private static String large;
 
@@ -75,6 +79,8 @@ final class GangTest {
     static void start() throws Exception {
         for (int i = 1; i <= 3; i++) {
             Runi node = new Runi(Files.createDirectory(temporary.resolve("n" + i)));
+            // All have the same master key.
+            node.with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
             nodes.add(node);
             String[] own = {"--name", "n" + i, "--listen", "127.0.0.1:" + freePort()};
             String invitation = temporary.resolve("n1/.runink/barn/invitation.json").toString();
@@ -87,11 +93,8 @@ final class GangTest {
         }
         first = nodes.getFirst();
         awaitAllReady();
-        large =
-                "@requires(cpu=%d)"
-                        .formatted(
-                                members(_ -> true).getFirst().path("cpuMillis").asInt() / 2_000
-                                        + 1);
+        cores = members(_ -> true).getFirst().path("cpuMillis").asInt() / 1_000;
+        large = "@requires(cpu=%d)".formatted(cores / 2 + 1);
         first.write("Item.java", CONTRACT.replace("FOLDER", temporary.toString()));
         StringBuilder rows = new StringBuilder("id,amount,note\n");
         for (int i = 0; i < ROWS; i++) {
@@ -116,6 +119,8 @@ final class GangTest {
                 [policy]
                 isolation = "%s"
                 slice-per-step = true
+                [grants]
+                commands = ["python3"]
                 [quota]
                 slices = 30
                 cpu = 10000
@@ -210,6 +215,43 @@ final class GangTest {
         assertThat(outcome("three", three)).isEqualTo(outcome("one", one));
         assertThat(three.path("steps").findValuesAsText("isolation"))
                 .containsOnly(FiveCommandsTest.level());
+    }
+
+    @Test
+    void guestsHaveTheirSecretsAndTheFilesOfTheirCommands() throws IOException {
+        assumeTrue(FiveCommandsTest.level().equals("full"), "without walls, commands stay");
+        first.given("a key of at least thirty-two letters\n")
+                .run("secrets", "put", "notes", "--herd", "walled")
+                .exits(0);
+        first.write("few.csv", "id,amount,note\n1,5,first\n2,6,second\n");
+        first.write(
+                "scripts/upper.py",
+                "import sys\nsys.stdout.write(sys.stdin.read().replace('first', 'FIRST'))\n");
+        first.write(
+                "given.dsl",
+                """
+                @contract("Item.java")
+                Scenario: given
+                  @source("csv://few.csv", contract="Item", @requires(cpu=CORES))
+                  @step("command", name="upper", run=["python3", "scripts/upper.py"], wire="jsonl", contract="Item", @requires(cpu=THIRD))
+                  @sink("csv://given/clear.csv", name="clear")
+                  @step("mask", "note", key="notes", name="masks", from="upper", @requires(cpu=CORES))
+                  @sink("csv://given/masked.csv", name="masked")
+                """
+                        .replace("CORES", "" + (cores - 3))
+                        .replace("THIRD", "" + cores / 3));
+
+        JsonNode report =
+                first.run("run", "--scenario", "given.dsl", "--herd", "walled", "--json")
+                        .exits(0)
+                        .json();
+
+        assertThat(told(report)).contains("slice 'masks' on", "slice 'upper' on");
+        assertThat(first.folder().resolve("given/clear.csv")).content().contains("1,5,FIRST");
+        assertThat(first.folder().resolve("given/masked.csv"))
+                .content()
+                .contains("1,5,")
+                .doesNotContain("FIRST", "second");
     }
 
     @Test

@@ -48,6 +48,11 @@ public final class GuestSupervisor implements Runnable {
                 new RunWires(services.wires(), assignment, services.barn().node(), events::wake);
     }
 
+    /** The fencing token of the attempt: the revision at which it was placed. */
+    public long token() {
+        return assignment.token();
+    }
+
     /** Whether this attempt is still at work. */
     public boolean holds(BarnImage image) {
         RunRecord record = image.runs().get(assignment.run());

@@ -1,0 +1,100 @@
+package io.runink.control.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.dag.Authority;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.RunPolicy;
+import io.runink.api.herd.IsolationLevel;
+import io.runink.api.node.NodeOffer;
+import io.runink.api.node.NodeState;
+import io.runink.api.plan.Plan;
+import io.runink.api.plan.Resources;
+import io.runink.api.plan.SlicePlan;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Which slices of a run may work on other nodes, and when that is asked at all. */
+final class PortableSlicesTest {
+
+    private static final String FILES = "4f6a /files";
+
+    private static final Dag DAG =
+            new Dag(
+                    Dag.FORMAT,
+                    "s",
+                    "h",
+                    new TreeMap<>(),
+                    List.of(),
+                    List.of(
+                            new Node.Source("in", "csv://in.csv", "C", true),
+                            step("plain"),
+                            step("calls"),
+                            step("secret"),
+                            new Node.Sink("out", "csv://out.csv", "C")),
+                    List.of(),
+                    List.of(),
+                    new TreeMap<>(),
+                    RunPolicy.NONE,
+                    new TreeMap<>(
+                            Map.of(
+                                    "calls",
+                                    new Authority(List.of(), List.of("api.example.org:443")))));
+
+    private static final Plan PLAN =
+            new Plan(
+                    "sha256:00",
+                    "h",
+                    IsolationLevel.FULL,
+                    DAG.nodes().stream()
+                            .map(it ->
+                                    new SlicePlan(
+                                            it.name(),
+                                            List.of(it.name()),
+                                            Resources.STANDARD,
+                                            List.of(),
+                                            ""))
+                            .toList(),
+                    List.of());
+
+    private static Node step(String name) {
+        return new Node.Step(name, new Node.Work.Validate(), "C", "C", true);
+    }
+
+    private static NodeState node(String name, int slices, String... storages) {
+        return new NodeState(
+                new NodeOffer(
+                        name,
+                        slices * Resources.STANDARD.memoryBytes(),
+                        slices * Resources.STANDARD.cpuMillis(),
+                        new TreeMap<>(),
+                        new TreeSet<>(),
+                        new TreeSet<>(),
+                        new TreeSet<>(List.of(storages))),
+                1,
+                NodeState.Status.READY,
+                Instant.EPOCH);
+    }
+
+    private static boolean wanted(NodeState... nodes) {
+        return PortableSlices.wanted(PLAN, List.of(FILES), List.of(nodes), "asked");
+    }
+
+    @Test
+    void onlyStepsLeaveThatReachNoHostAndNeedNothingThatStays() {
+        assertThat(PortableSlices.of(PLAN, DAG, it -> !it.name().equals("secret")))
+                .containsExactly("plain");
+    }
+
+    @Test
+    void aRunStaysTogetherIfANodeThatSeesItsFilesCouldHoldIt() {
+        assertThat(wanted(node("asked", 5), node("small", 2))).isFalse();
+        assertThat(wanted(node("asked", 2), node("large", 5, FILES))).isFalse();
+        assertThat(wanted(node("asked", 2), node("large", 5))).isTrue();
+    }
+}
