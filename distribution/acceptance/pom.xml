@@ -175,6 +175,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Tests wait for leases, elections and timeouts a third of their time. -->
+          <forkCount>${acceptance.forks}</forkCount>
           <systemPropertyVariables>
             <runink.distribution>${project.basedir}/../assembly/target/runink</runink.distribution>
             <!-- For the projects that tests make and build. -->
@@ -196,6 +198,7 @@
 
   <properties>
     <skipTests>false</skipTests>
+    <acceptance.forks>2</acceptance.forks>
     <acceptance.rows>300000</acceptance.rows>
     <acceptance.trials>12</acceptance.trials>
     <!-- Whether a missing browser fails the tests that need one: -Pweb. -->
