@@ -24,17 +24,24 @@ final class FuzzTest {
 
     private static final int EXECUTED_MIN = 100;
 
+    private static final int LONGER = 4;
+
     @ParameterizedTest
     @EnumSource
     void nothingBreaksIt(Target target) throws Exception {
-        Fuzzing fuzzing = new Fuzzing(target, CHECKOUT, SECONDS);
-        Fuzzing.Result result = fuzzing.run();
+        int seconds = SECONDS;
+        Fuzzing.Result result = new Fuzzing(target, CHECKOUT, seconds).run();
+        if (result.exit() == 0 && result.executions() <= EXECUTED_MIN) {
+            // On a busy machine, instrumenting the classes takes all of a short time.
+            seconds *= LONGER;
+            result = new Fuzzing(target, CHECKOUT, seconds).run();
+        }
         assertThat(result.findings()).as(result.log()).isEmpty();
         assertThat(result.exit()).as(result.log()).isZero();
         assertThat(result.executions()).as(result.log()).isGreaterThan(EXECUTED_MIN);
         assertThat(result.covered()).as(result.log()).isGreaterThan(COVERED_MIN);
         System.out.printf(
                 "fuzzed %s: %,d inputs in %d s, %d places covered%n",
-                target.title(), result.executions(), SECONDS, result.covered());
+                target.title(), result.executions(), seconds, result.covered());
     }
 }
