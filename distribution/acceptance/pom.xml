@@ -175,7 +175,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests wait for leases, elections and timeouts a third of their time. -->
+          <!-- On two cores, a second process doubles the time of each test, and so nears its limits. -->
           <forkCount>${acceptance.forks}</forkCount>
           <systemPropertyVariables>
             <runink.distribution>${project.basedir}/../assembly/target/runink</runink.distribution>
@@ -198,7 +198,7 @@
 
   <properties>
     <skipTests>false</skipTests>
-    <acceptance.forks>2</acceptance.forks>
+    <acceptance.forks>1</acceptance.forks>
     <acceptance.rows>300000</acceptance.rows>
     <acceptance.trials>12</acceptance.trials>
     <!-- Whether a missing browser fails the tests that need one: -Pweb. -->
