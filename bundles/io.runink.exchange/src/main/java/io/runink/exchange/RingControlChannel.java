@@ -99,7 +99,8 @@ final class RingControlChannel {
         try {
             Posix.sendNow(socket.descriptor(), wake);
         } catch (RuninkException e) {
-            peerClosed |= isGone(e);
+            // That the other side is gone is for receiving to find: its last message, such as the
+            // end of the stream, may still wait in the socket.
         }
     }
 
