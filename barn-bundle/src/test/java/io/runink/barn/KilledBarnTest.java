@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,24 +69,17 @@ final class KilledBarnTest {
     }
 
     @Test
-    void aHalfWrittenLastEntryIsForgottenAndADamagedOneRefused(@TempDir Path home)
-            throws Exception {
+    void aHalfWrittenLastEntryIsForgotten(@TempDir Path home) throws Exception {
         Path left = left(home);
         Path log = openLog(left);
         byte[] bytes = Files.readAllBytes(log);
-        int last = bytes.length - 1;
-        while (bytes[last] == 0) {
-            last--;
-        }
+        int end = endOfEntries(bytes);
 
         // An entry of 3,000 bytes of which a process wrote what fits the page.
-        byte[] torn = java.util.Arrays.copyOf(bytes, Math.max(bytes.length, last + 8192));
-        torn[last + 1] = (byte) 0xb8;
-        torn[last + 2] = (byte) 0x17;
-        int page = (last / 512 + 1) * 512;
-        for (int i = last + 3; i < page; i++) {
-            torn[i] = 7;
-        }
+        byte[] torn = Arrays.copyOf(bytes, Math.max(bytes.length, end + 8192));
+        torn[end] = (byte) 0xb8;
+        torn[end + 1] = (byte) 0x17;
+        Arrays.fill(torn, end + 2, (end + 2 + 511) / 512 * 512, (byte) 7);
         Files.write(log, torn);
         try (RaftBarn barn = RaftBarn.open(left, Samples.POLICIES)) {
             assertThat(barn.image().dags()).hasSize(DAGS);
@@ -103,6 +98,19 @@ final class KilledBarnTest {
                         () -> RaftBarn.open(left, Samples.POLICIES))
                 .hasMessageStartingWith("RNK-BARN-022");
         assertThat(Files.readAllBytes(log)).isEqualTo(bytes);
+    }
+
+    /**
+     * Goes by the entries' lengths. The last byte that is not zero will not do: one checksum in 256
+     * ends with a zero.
+     */
+    private static int endOfEntries(byte[] log) throws IOException {
+        CodedInputStream entries = CodedInputStream.newInstance(log);
+        entries.skipRawBytes("RaftLog1".length());
+        while (!entries.isAtEnd() && log[entries.getTotalBytesRead()] != 0) {
+            entries.skipRawBytes(entries.readRawVarint32() + Integer.BYTES);
+        }
+        return entries.getTotalBytesRead();
     }
 
     /** The files of a Barn that did not close. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,18 @@ final class TornWriteTest {
         assertThat(TornWrite.tornAt(Arrays.copyOf(log, log.length + PADDING))).isEmpty();
         assertThat(TornWrite.tornAt(log())).isEmpty();
         assertThat(TornWrite.tornAt(new byte[0])).isEmpty();
+    }
+
+    @Test
+    void anEntryWhoseChecksumEndsWithAZeroIsWhole() {
+        byte[] whole =
+                IntStream.range(1, 5000)
+                        .mapToObj(TornWriteTest::log)
+                        .filter(log -> log[log.length - 1] == 0)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(TornWrite.tornAt(Arrays.copyOf(whole, whole.length + PADDING))).isEmpty();
     }
 
     @Test
