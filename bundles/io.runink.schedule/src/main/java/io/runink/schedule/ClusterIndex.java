@@ -45,8 +45,10 @@ final class ClusterIndex {
     private final Map<String, Working> working = new HashMap<>();
     private final Map<String, Waiting> waiting = new HashMap<>();
 
-    /** Linked: each decision looks at all of them. */
     private final Map<RunClass.Needs, RunClass> classes = new LinkedHashMap<>();
+
+    /** The same side by side, since each decision looks at all; null once one came or went. */
+    private @Nullable List<RunClass> listed;
 
     /** Runs for which others were stopped, by id. */
     private final Map<String, Waiting> favoured = new TreeMap<>();
@@ -249,6 +251,9 @@ final class ClusterIndex {
                 classes.computeIfAbsent(
                         needs,
                         _ -> new RunClass(needs, herd(needs.herd()), nodes.search(due.run, needs)));
+        if (those.first() == null) {
+            listed = null;
+        }
         those.add(due.run);
         due.those = those;
     }
@@ -270,6 +275,7 @@ final class ClusterIndex {
         gone.those = null;
         if (those.first() == null) {
             classes.remove(those.needs());
+            listed = null;
         }
     }
 
@@ -286,8 +292,11 @@ final class ClusterIndex {
         }
     }
 
-    Collection<RunClass> classes() {
-        return classes.values();
+    List<RunClass> classes() {
+        if (listed == null) {
+            listed = new ArrayList<>(classes.values());
+        }
+        return listed;
     }
 
     Collection<Waiting> favoured() {

@@ -230,8 +230,8 @@ final class Explanation {
             return "others were stopped to make room for it";
         }
         if (!its.equals(herd)) {
-            boolean counts = its.guaranteed() && its.counts(Usage.of(other.assignment().plan()));
-            return counts && !(herd.guaranteed() && herd.counts(need))
+            boolean counts = its.counts(Usage.of(other.assignment().plan()));
+            return counts && !herd.counts(need)
                     ? "herd '" + its.name() + "' takes what is guaranteed to it"
                     : "herd '%s' has, and had lately, less than herd '%s' for its weight"
                             .formatted(its.name(), herd.name());

@@ -23,8 +23,8 @@ final class HerdQueue {
     /** Of its quota: asked for each class in each decision, and changed by a few runs. */
     private Usage left = Usage.NONE;
 
-    /** Whether a class of it was seen that competes. */
-    boolean competes;
+    /** Its class whose run is next, while {@link Bid} looks for it; else null. */
+    @Nullable RunClass first;
 
     /** What a run needs that waits long for the quota, in the present decision. */
     private Usage kept = Usage.NONE;
@@ -111,11 +111,6 @@ final class HerdQueue {
 
     boolean everFits(Usage need) {
         return need.fitsIn(quota);
-    }
-
-    /** Whether anything is guaranteed to it. */
-    boolean guaranteed() {
-        return claims;
     }
 
     /** Whether it would borrow nothing from others with that much more. */

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -199,22 +198,10 @@ final class Round {
 
     /** Gives one its turn; false if nobody is left. */
     private boolean turn() {
-        List<HerdQueue> herds = new ArrayList<>();
-        for (RunClass it : contenders) {
-            if (!it.herd().competes) {
-                it.herd().competes = true;
-                herds.add(it.herd());
-            }
-        }
-        HerdQueue best = null;
-        for (HerdQueue it : herds) {
-            it.competes = false;
-            best = best == null || compare(it, best) < 0 ? it : best;
-        }
-        if (best == null) {
+        RunClass turn = Bid.best(contenders, nodes, now.toEpochMilli());
+        if (turn == null) {
             return false;
         }
-        RunClass turn = first(best);
         QueuedRun run = turn.turn().run();
         QueuedRun placed = turn.starts ? placed(turn, run) : null;
         if (placed != null && place(turn, placed)) {
@@ -227,29 +214,6 @@ final class Round {
         }
         stay();
         return true;
-    }
-
-    /** The class of a herd that competes whose turn is next. */
-    private RunClass first(HerdQueue herd) {
-        RunClass first = null;
-        for (RunClass it : contenders) {
-            if (it.herd().equals(herd)
-                    && (first == null || it.turn().compareTo(first.turn()) < 0)) {
-                first = it;
-            }
-        }
-        return Objects.requireNonNull(first);
-    }
-
-    private int compare(HerdQueue one, HerdQueue other) {
-        boolean counts = one.guaranteed() && one.counts(first(one).room());
-        boolean otherCounts = other.guaranteed() && other.counts(first(other).room());
-        if (counts != otherCounts) {
-            return counts ? -1 : 1;
-        }
-        long at = now.toEpochMilli();
-        int share = Double.compare(one.share(nodes, at), other.share(nodes, at));
-        return share != 0 ? share : first(one).turn().compareTo(first(other).turn());
     }
 
     private int nodeFor(RunClass those, QueuedRun run) {

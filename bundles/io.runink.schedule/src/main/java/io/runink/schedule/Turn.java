@@ -1,10 +1,14 @@
 package io.runink.schedule;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.runink.api.run.Priority;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.Standing;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,13 @@ final class Turn implements Comparable<Turn> {
     private final long sinceSecond;
     private final int sinceNano;
 
+    /**
+     * An abbreviated key, the id's first 16 bytes: runs that were queued together tie in all else.
+     */
+    private final long idHigh;
+
+    private final long idLow;
+
     /** The next of its class, which keeps this up to date; null for the last. */
     @Nullable Turn following;
 
@@ -41,6 +52,9 @@ final class Turn implements Comparable<Turn> {
         this.latestNano = latest.getNano();
         this.sinceSecond = since.getEpochSecond();
         this.sinceNano = since.getNano();
+        ByteBuffer key = ByteBuffer.wrap(Arrays.copyOf(id.getBytes(UTF_8), 2 * Long.BYTES));
+        this.idHigh = key.getLong();
+        this.idLow = key.getLong();
     }
 
     QueuedRun run() {
@@ -72,7 +86,16 @@ final class Turn implements Comparable<Turn> {
 
     private int byAge(Turn other) {
         int since = compare(sinceSecond, sinceNano, other.sinceSecond, other.sinceNano);
-        return since == 0 ? id.compareTo(other.id) : since;
+        return since == 0 ? byId(other) : since;
+    }
+
+    private int byId(Turn other) {
+        if (idHigh != other.idHigh) {
+            return Long.compareUnsigned(idHigh, other.idHigh);
+        }
+        return idLow == other.idLow
+                ? id.compareTo(other.id)
+                : Long.compareUnsigned(idLow, other.idLow);
     }
 
     private static int compare(long second, int nano, long otherSecond, int otherNano) {

@@ -181,6 +181,18 @@ final class PlacementTest {
     }
 
     @Test
+    void runsThatWereQueuedTogetherGoByTheirWholeIds() {
+        String prefix = "0123456789abcdef";
+        List<String> ids =
+                List.of("0", "01234567", "012345678", prefix, prefix + "a", prefix + "b", "1");
+        cluster.put(node("n1", ids.size()));
+        ids.reversed()
+                .forEach(id ->
+                        cluster.await(run(id, "a", 1, Demands.NONE, Priority.LIVE, NOW, null)));
+        assertThat(cluster.decide().placements()).extracting(QueuedRun::run).isEqualTo(ids);
+    }
+
+    @Test
     void keptRoomIsLentToWhoEndsInTime() {
         cluster.put(node("n1", 4));
         cluster.start(timed("r1", 2, NOW, Duration.ofMinutes(30)), "n1");
