@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,19 +112,7 @@ public record Assignment(
 
     /** The same placement, for rows that an earlier run rejected. */
     public Assignment replaying(@Nullable RowReplay rows) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                again,
-                partition,
-                token,
-                rows,
-                guests);
+        return with(it -> it.replay = rows);
     }
 
     /** A placement for all data, whose sources read nothing again. */
@@ -158,87 +147,30 @@ public record Assignment(
 
     /** The same placement, with its URIs and the folder that relative paths start from. */
     public Assignment resolved(SortedMap<String, String> absolute, String folder) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                absolute,
-                folder,
-                recordings,
-                access,
-                again,
-                partition,
-                token,
-                replay,
-                guests);
+        return with(it -> {
+            it.uris = absolute;
+            it.workspace = folder;
+        });
     }
 
     /** The same placement, whose slices write down where their time goes. */
     public Assignment recorded(String intoFolder) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                intoFolder,
-                access,
-                again,
-                partition,
-                token,
-                replay,
-                guests);
+        return with(it -> it.recordings = intoFolder);
     }
 
     /** The same placement, whose sinks write files that others may read or write. */
     public Assignment accessible(String toWhom) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                toWhom,
-                again,
-                partition,
-                token,
-                replay,
-                guests);
+        return with(it -> it.access = toWhom);
     }
 
     /** The same placement, whose sources read something again. */
     public Assignment rereading(SortedMap<String, String> fromValues) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                fromValues,
-                partition,
-                token,
-                replay,
-                guests);
+        return with(it -> it.again = fromValues);
     }
 
     /** The same placement for a part of the data. */
     public Assignment partitioned(String part) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                again,
-                part,
-                token,
-                replay,
-                guests);
+        return with(it -> it.partition = part);
     }
 
     /** The same placement of another run, which is not committed yet. */
@@ -270,53 +202,17 @@ public record Assignment(
 
     /** The same placement, committed at an index. */
     public Assignment committedAt(long index) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                again,
-                partition,
-                index,
-                replay,
-                guests);
+        return with(it -> it.token = index);
     }
 
     /** The same placement, on a node that has another name now. */
     public Assignment placedOn(String other) {
-        return new Assignment(
-                run,
-                other,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                again,
-                partition,
-                token,
-                replay,
-                guests);
+        return with(it -> it.agent = other);
     }
 
     /** The same placement, some of whose slices work on other nodes: by slice, its node. */
     public Assignment withGuests(SortedMap<String, String> nodes) {
-        return new Assignment(
-                run,
-                agent,
-                plan,
-                uris,
-                workspace,
-                recordings,
-                access,
-                again,
-                partition,
-                token,
-                replay,
-                nodes);
+        return with(it -> it.guests = nodes);
     }
 
     /** The node that a slice works on. */
@@ -338,5 +234,50 @@ public record Assignment(
         SortedMap<String, Usage> shares = new TreeMap<>(Map.of(agent, Usage.NONE));
         plan.slices().forEach(it -> shares.merge(nodeOf(it), Usage.of(it), Usage::plus));
         return shares;
+    }
+
+    private Assignment with(Consumer<Copy> change) {
+        Copy it = new Copy(this);
+        change.accept(it);
+        return new Assignment(
+                run,
+                it.agent,
+                plan,
+                it.uris,
+                it.workspace,
+                it.recordings,
+                it.access,
+                it.again,
+                it.partition,
+                it.token,
+                it.replay,
+                it.guests);
+    }
+
+    /** The components that a copy may have changed. */
+    private static final class Copy {
+        private String agent;
+        private SortedMap<String, String> uris;
+        private String workspace;
+        private String recordings;
+        private String access;
+        private SortedMap<String, String> again;
+        private String partition;
+        private long token;
+        private @Nullable RowReplay replay;
+        private SortedMap<String, String> guests;
+
+        private Copy(Assignment of) {
+            agent = of.agent;
+            uris = of.uris;
+            workspace = of.workspace;
+            recordings = of.recordings;
+            access = of.access;
+            again = of.again;
+            partition = of.partition;
+            token = of.token;
+            replay = of.replay;
+            guests = of.guests;
+        }
     }
 }
