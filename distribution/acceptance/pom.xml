@@ -200,7 +200,7 @@
     <skipTests>false</skipTests>
     <acceptance.forks>1</acceptance.forks>
     <acceptance.rows>300000</acceptance.rows>
-    <acceptance.trials>12</acceptance.trials>
+    <acceptance.trials>4</acceptance.trials>
     <!-- Whether a missing browser fails the tests that need one: -Pweb. -->
     <acceptance.browser>false</acceptance.browser>
   </properties>

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,8 +111,8 @@ final class ConsoleTest {
         write("features/positions.dsl", SCENARIO);
         write("positions.csv", ROWS);
         write("prices.csv", "id,price\n1,5\n2,-7\n3,x\n");
-        String address = "127.0.0.1:" + freePort();
-        String outside = "http://127.0.0.1:" + freePort() + "/x/";
+        String address = "127.0.0.1:" + Ports.free();
+        String outside = "http://127.0.0.1:" + Ports.free() + "/x/";
         runi.run("server", "start", "--http", address, "--public-url", outside).exits(0);
         compile("Daily positions", "dag.jar");
         compile("Positions by day", "day.jar");
@@ -184,12 +182,6 @@ final class ConsoleTest {
         Path file = runi.folder().resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static Optional<Path> browser() {

@@ -29,19 +29,18 @@ final class EngineExamplesTest {
 
     @TempDir static Path temporary;
 
-    private static Runi server;
+    private static OwnServer server;
     private static @Nullable SparkCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new Runi(Files.createDirectory(temporary.resolve("server")));
-        server.run("server", "start").exits(0);
+        server = new OwnServer(new Runi(Files.createDirectory(temporary.resolve("server"))));
         cluster = LONG ? new SparkCluster(temporary.resolve("spark")) : null;
     }
 
     @AfterAll
     static void stop() {
-        server.run("server", "stop");
+        server.close();
         if (cluster != null) {
             cluster.close();
         }
@@ -49,9 +48,7 @@ final class EngineExamplesTest {
 
     /** A workspace of an example with its data, whose herd grants the engine as the page says. */
     private static Runi workspace(String herd, String example) throws IOException {
-        Runi runi =
-                new Runi(Files.createDirectory(temporary.resolve(herd)))
-                        .with("RUNINK_HOME", server.home().toString());
+        Runi runi = server.in(Files.createDirectory(temporary.resolve(herd)));
         runi.run("herd", "init", herd, "--example", example).exits(0);
         String file = "herd/" + herd + ".herd";
         String before = Files.readString(runi.folder().resolve(file));

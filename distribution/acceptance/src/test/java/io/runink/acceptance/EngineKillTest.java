@@ -59,7 +59,7 @@ final class EngineKillTest {
 
     @BeforeAll
     static void prepare() throws Exception {
-        runi = EnginePipelines.in(temporary.resolve("workspace"));
+        runi = EnginePipelines.in(new Runi(Files.createDirectory(temporary.resolve("workspace"))));
         EnginePipelines.csv(runi);
         String[] compile = {
             "compile", "--scenario", "orders.dsl", "--name", "from-csv", "--out", "orders.jar"

@@ -83,8 +83,8 @@ final class EnginePipelines {
     private EnginePipelines() {}
 
     /** Writes them to a workspace, whose herd grants the engine 'parts'. */
-    static Runi in(Path folder) throws IOException {
-        Runi runi = new Runi(Files.createDirectories(folder));
+    static Runi in(Runi runi) throws IOException {
+        Path folder = runi.folder();
         Files.writeString(folder.resolve("Order.java"), CONTRACT);
         Files.writeString(folder.resolve("orders.dsl"), SCENARIOS);
         grant(runi, "[grants]\nengines = [\"parts\"]\n");

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -24,11 +26,23 @@ final class EngineTest {
 
     @TempDir Path temporary;
 
+    private static OwnServer server;
+
     private Runi runi;
+
+    @BeforeAll
+    static void start(@TempDir Path root) throws IOException {
+        server = new OwnServer(new Runi(Files.createDirectory(root.resolve("server"))));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = EnginePipelines.in(temporary.resolve("workspace"));
+        runi = EnginePipelines.in(server.in(Files.createDirectory(temporary.resolve("workspace"))));
     }
 
     private void engine(int parts) {
@@ -232,30 +246,20 @@ final class EngineTest {
             "--json"
         };
         assertThat(runi.run(deploy).exits(0).json().path("engine").asText()).isEqualTo("parts");
-        runi.run("server", "start").exits(0);
-        try {
-            runi.run("fire", "loaded", "--key", "monday").exits(0);
-            JsonNode started = decided("started");
-            JsonNode run =
-                    runi.run(
-                                    "runs",
-                                    "show",
-                                    "--wait",
-                                    "2m",
-                                    "--json",
-                                    started.path("detail").asText())
-                            .exits(0)
-                            .json();
-            assertThat(run.path("status").asText()).isEqualTo("completed");
-            assertThat(run.at("/report/steps").findValuesAsText("slice")).contains("engine-parts");
 
-            EnginePipelines.grant(runi, "");
-            runi.run("fire", "loaded", "--key", "tuesday").exits(0);
-            assertThat(decided("refused").path("detail").asText()).contains("RNK-PLAN-020");
-            assertThat(runi.run(deploy).exits(4).codes()).containsExactly("RNK-PLAN-020");
-        } finally {
-            runi.run("server", "stop");
-        }
+        runi.run("fire", "loaded", "--key", "monday").exits(0);
+        JsonNode started = decided("started");
+        JsonNode run =
+                runi.run("runs", "show", "--wait", "2m", "--json", started.path("detail").asText())
+                        .exits(0)
+                        .json();
+        assertThat(run.path("status").asText()).isEqualTo("completed");
+        assertThat(run.at("/report/steps").findValuesAsText("slice")).contains("engine-parts");
+
+        EnginePipelines.grant(runi, "");
+        runi.run("fire", "loaded", "--key", "tuesday").exits(0);
+        assertThat(decided("refused").path("detail").asText()).contains("RNK-PLAN-020");
+        assertThat(runi.run(deploy).exits(4).codes()).containsExactly("RNK-PLAN-020");
     }
 
     /** What became of a moment of the deployment, once something did. */
@@ -287,6 +291,8 @@ final class EngineTest {
             "parts",
             "--json"
         };
+        // Other tests leave theirs.
+        runi.run("engine", "remove", "parts");
         assertThat(runi.run(run).exits(3).codes()).containsExactly("RNK-CONTROL-040");
         runi.run("explain", "--scenario", "orders.dsl", "--name", "from-csv", "--on", "x").exits(3);
         runi.run("engine", "add", "parts", "local", "--staging", "here").exits(2);

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +80,7 @@ final class GangTest {
             // All have the same master key.
             node.with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
             nodes.add(node);
-            String[] own = {"--name", "n" + i, "--listen", "127.0.0.1:" + freePort()};
+            String[] own = {"--name", "n" + i, "--listen", "127.0.0.1:" + Ports.free()};
             String invitation = temporary.resolve("n1/.runink/barn/invitation.json").toString();
             node.run(
                             i == 1
@@ -128,12 +126,6 @@ final class GangTest {
                 """
                         .formatted(name, isolation));
         first.run("herd", "apply", "any.herd").exits(0);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterAll

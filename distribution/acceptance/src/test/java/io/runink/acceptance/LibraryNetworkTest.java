@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,27 +117,35 @@ final class LibraryNetworkTest {
 
     @TempDir Path temporary;
 
+    private static OwnServer node;
+
     private Runi runi;
     private HttpServer granted;
     private HttpServer other;
 
-    @BeforeEach
-    void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        granted = server(Runi.root() ? lowPort() : 0, "granted");
-        other = server(0, "other");
+    @BeforeAll
+    static void start(@TempDir Path root) throws IOException {
         // Names that this machine resolves, and no other.
         Path hosts =
                 Files.writeString(
-                        temporary.resolve("hosts"),
+                        root.resolve("hosts"),
                         "127.0.0.1 localhost db.example.org other.example.org\n");
-        runi.with("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
-        runi.run(
-                        "plugin",
-                        "install",
-                        PluginForge.connector(temporary, "web", "1.0.0", MODULE, CONNECTOR)
-                                .toString())
-                .exits(0);
+        Runi runi = new Runi(Files.createDirectory(root.resolve("server")));
+        node = new OwnServer(runi.with("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts));
+        Path connector = PluginForge.connector(root, "web", "1.0.0", MODULE, CONNECTOR);
+        runi.run("plugin", "install", connector.toString()).exits(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void prepare() throws IOException {
+        runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
+        granted = server(Runi.root() ? lowPort() : 0, "granted");
+        other = server(0, "other");
         write(
                 "Lines.java",
                 """

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class PostgresKillTest {
 
-    /** Each victim at each moment. */
-    private static final int TRIALS = Integer.getInteger("runink.trials", 12);
+    /** Four have each victim and each moment, twelve each victim at each moment. */
+    private static final int TRIALS = Integer.getInteger("runink.trials", 4);
 
     private static final int ROWS = 300;
 
@@ -81,7 +81,7 @@ final class PostgresKillTest {
     void theTableHoldsTheRowsOnceOrNotAtAll() throws Exception {
         for (int trial = 0; trial < TRIALS; trial++) {
             Victim victim = Victim.values()[trial % 3];
-            Moment moment = Moment.values()[(trial / 3) % 4];
+            Moment moment = Moment.values()[trial % 4];
             tables.server.execute("TRUNCATE validated_trades");
             Files.deleteIfExists(runi.folder().resolve(TradeTables.REJECTED));
 

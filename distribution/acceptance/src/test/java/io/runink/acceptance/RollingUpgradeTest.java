@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,7 +174,7 @@ final class RollingUpgradeTest {
         PluginForge.pipeline(folder, "json", "lines.json");
         Runi node = new Runi(folder, distribution);
         nodes.add(node);
-        String address = "127.0.0.1:" + freePort();
+        String address = "127.0.0.1:" + Ports.free();
         if (nodes.size() == 1) {
             node.run("server", "init", "--name", name, "--listen", address).exits(0);
         } else {
@@ -185,12 +183,6 @@ final class RollingUpgradeTest {
                     .exits(0);
         }
         awaitLeader(node);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Starts this build on the home of a node, while the others have work. */

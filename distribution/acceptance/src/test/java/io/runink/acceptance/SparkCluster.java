@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +38,7 @@ final class SparkCluster implements AutoCloseable {
     /** Starts one from Maven's jars, below a folder. */
     SparkCluster(Path folder) throws IOException, InterruptedException {
         this.home = Files.createDirectories(folder);
-        this.port = freePort();
+        this.port = Ports.free();
         Path jars = Files.createDirectory(home.resolve("jars"));
         Path listed =
                 Path.of(
@@ -76,12 +74,6 @@ final class SparkCluster implements AutoCloseable {
                     home.resolve(worker).toString(),
                     uri());
             await(worker, "Successfully registered with master");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 
