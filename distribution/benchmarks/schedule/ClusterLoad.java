@@ -113,7 +113,7 @@ final class ClusterLoad {
         runs++;
         index.await(
                 new QueuedRun(
-                        new Assignment("run-%09d".formatted(runs), "", plan(), 0),
+                        new Assignment(id(), "", plan(), 0),
                         Priority.LIVE,
                         now,
                         null,
@@ -125,6 +125,11 @@ final class ClusterLoad {
                         ANYWHERE,
                         new Standing(null, runs % 2 == 0 ? 0 : 3_600_000)),
                 List.of());
+    }
+
+    /** As those of runs are, but counted: a million in one second would not all differ by chance. */
+    private String id() {
+        return "20270301-%06d-%05x".formatted(runs >> 20, runs & 0xfffff);
     }
 
     private Plan plan() {

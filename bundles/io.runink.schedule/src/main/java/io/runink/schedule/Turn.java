@@ -33,10 +33,12 @@ final class Turn implements Comparable<Turn> {
     private final int sinceNano;
 
     /**
-     * An abbreviated key, the id's first 16 bytes: runs that were queued together tie in all else.
+     * An abbreviated key, since runs that were queued together tie in all but their ids: the first
+     * 24 bytes. Those of {@code RunIds} have 21, of which 16 are the second.
      */
     private final long idHigh;
 
+    private final long idMiddle;
     private final long idLow;
 
     /** The next of its class, which keeps this up to date; null for the last. */
@@ -52,8 +54,9 @@ final class Turn implements Comparable<Turn> {
         this.latestNano = latest.getNano();
         this.sinceSecond = since.getEpochSecond();
         this.sinceNano = since.getNano();
-        ByteBuffer key = ByteBuffer.wrap(Arrays.copyOf(id.getBytes(UTF_8), 2 * Long.BYTES));
+        ByteBuffer key = ByteBuffer.wrap(Arrays.copyOf(id.getBytes(UTF_8), 3 * Long.BYTES));
         this.idHigh = key.getLong();
+        this.idMiddle = key.getLong();
         this.idLow = key.getLong();
     }
 
@@ -92,6 +95,9 @@ final class Turn implements Comparable<Turn> {
     private int byId(Turn other) {
         if (idHigh != other.idHigh) {
             return Long.compareUnsigned(idHigh, other.idHigh);
+        }
+        if (idMiddle != other.idMiddle) {
+            return Long.compareUnsigned(idMiddle, other.idMiddle);
         }
         return idLow == other.idLow
                 ? id.compareTo(other.id)

@@ -182,9 +182,17 @@ final class PlacementTest {
 
     @Test
     void runsThatWereQueuedTogetherGoByTheirWholeIds() {
-        String prefix = "0123456789abcdef";
+        String prefix = "0123456789abcdefghijklmn";
         List<String> ids =
-                List.of("0", "01234567", "012345678", prefix, prefix + "a", prefix + "b", "1");
+                List.of(
+                        "0",
+                        "01234567",
+                        "012345678",
+                        "0123456789abcdefg",
+                        prefix,
+                        prefix + "a",
+                        prefix + "b",
+                        "1");
         cluster.put(node("n1", ids.size()));
         ids.reversed()
                 .forEach(id ->
