@@ -167,8 +167,8 @@ final class WhyTest {
                             it.waits(run());
                         },
                         Cause.QUOTA,
-                        "of the 99 slices, 200000 thousandths of a core, 512 MiB",
-                        "200000 thousandths of a core, 768 MiB",
+                        "of the 99 slices, 200 cores, 512 MiB",
+                        "200 cores, 768 MiB",
                         it -> it.quota(99, 200_000, 3 * SLICE, 1L << 40)),
                 new Wait(
                         "scratch space of the quota is in use",
@@ -189,8 +189,8 @@ final class WhyTest {
                             it.quota(99, 4000, 1L << 40, 1L << 40);
                         },
                         Cause.QUOTA,
-                        "this run needs 3 slices, 6000 thousandths",
-                        "with a quota of 99 slices, 6000 thousandths",
+                        "this run needs 3 slices, 6 cores",
+                        "with a quota of 99 slices, 6 cores",
                         it -> it.quota(99, 6000, 1L << 40, 1L << 40)));
     }
 
@@ -232,8 +232,8 @@ final class WhyTest {
                         "it is larger than any node",
                         it -> it.waits(run().slices(5)),
                         Cause.NO_NODE,
-                        "needs 10000 thousandths of a core and 1280 MiB: node 'n1' has 8000",
-                        "if node 'n1' had 10000 thousandths",
+                        "needs 10 cores and 1280 MiB: node 'n1' has 8 cores",
+                        "if node 'n1' had 10 cores",
                         it -> it.does(new TestNode("n1", 5).joins(1))));
     }
 
@@ -295,7 +295,7 @@ final class WhyTest {
                             it.waits(run().slices(3));
                         },
                         Cause.NO_ROOM,
-                        "of which 6000 thousandths of a core and 768 MiB are in use",
+                        "of which 6 cores and 768 MiB are in use",
                         "if run 'r2' ended",
                         it -> it.ends("r2")),
                 new Wait(
@@ -306,7 +306,7 @@ final class WhyTest {
                             it.waits(run().slices(4));
                         },
                         Cause.NO_ROOM,
-                        "node 'n1' has 8000",
+                        "node 'n1' has 8 cores",
                         "if runs 'r1', 'r2' ended",
                         it -> {
                             it.ends("r1");
@@ -331,7 +331,7 @@ final class WhyTest {
                             it.waits(run().apart("db").slices(2));
                         },
                         Cause.NO_ROOM,
-                        "node 'n1' has a run that this one is to be apart from; node 'n2' has 8000",
+                        "node 'n1' has a run that this one is to be apart from; node 'n2' has 8 cores",
                         "if run 'r1' ended",
                         it -> it.ends("r1")));
     }

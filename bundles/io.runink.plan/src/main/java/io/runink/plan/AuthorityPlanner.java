@@ -15,6 +15,7 @@ import io.runink.api.plan.Plan;
 import io.runink.api.plan.Planner;
 import io.runink.api.plan.Resources;
 import io.runink.api.plan.SlicePlan;
+import io.runink.api.plan.Usage;
 import io.runink.api.plugin.Plugin;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -232,8 +233,8 @@ final class AuthorityPlanner implements Planner {
     private static String figures(int slices, long cpuMillis, long memoryBytes) {
         return slices
                 + (slices == 1 ? " slice, " : " slices, ")
-                + cpuMillis
-                + " thousandths of a core, "
+                + Usage.cores(cpuMillis)
+                + ", "
                 + memoryBytes / (1024 * 1024)
                 + " MiB";
     }

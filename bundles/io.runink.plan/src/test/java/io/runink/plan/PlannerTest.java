@@ -304,8 +304,8 @@ final class PlannerTest {
                     assertThat(problem.code()).isEqualTo("RNK-PLAN-004");
                     assertThat(problem.exit()).isEqualTo(ExitStatus.REFUSED);
                     assertThat(problem.message())
-                            .contains("3 slices, 6000 thousandths of a core, 768 MiB")
-                            .contains("2 slices, 4000 thousandths of a core, 512 MiB");
+                            .contains("3 slices, 6 cores, 768 MiB")
+                            .contains("2 slices, 4 cores, 512 MiB");
                 });
     }
 

@@ -369,7 +369,7 @@ final class FairShareTest {
                 .startsWith("herd 'a' uses 1 slice,")
                 .contains("of the 2 slices,")
                 .contains("this run needs 2 slices,");
-        assertThat(why.change()).startsWith("it would start now with a quota of 3 slices, 6000");
+        assertThat(why.change()).startsWith("it would start now with a quota of 3 slices, 6 cores");
     }
 
     @Test
@@ -382,7 +382,7 @@ final class FairShareTest {
         WaitReason why = Explanation.of(view(3, running, waits), NOW, waits);
 
         assertThat(why.cause()).isEqualTo(Cause.NO_ROOM);
-        assertThat(why.reason()).contains("768 MiB, of which 6000 thousandths of a core and 768");
+        assertThat(why.reason()).contains("768 MiB, of which 6 cores and 768");
         assertThat(why.change()).isEqualTo("it would start now if run 'r2' ended");
         assertThat(placed(view(3, running.subList(0, 1), waits))).containsExactly("r9");
     }

@@ -91,10 +91,10 @@ final class SchedulerTest {
         assertThat(problem.code()).isEqualTo("RNK-SCHEDULE-001");
         assertThat(problem.message())
                 .isEqualTo(
-                        "the run needs 4 slices, 8000 thousandths of a core, 1024 MiB and 0 MiB on"
-                                + " disk; herd 'meteo' uses 3 slices, 6000 thousandths of a core,"
-                                + " 768 MiB and 0 MiB on disk in 1 run of the 6 slices, 12000"
-                                + " thousandths of a core, 2048 MiB and 16384 MiB on disk it may"
+                        "the run needs 4 slices, 8 cores, 1024 MiB and 0 MiB on"
+                                + " disk; herd 'meteo' uses 3 slices, 6 cores,"
+                                + " 768 MiB and 0 MiB on disk in 1 run of the 6 slices, 12"
+                                + " cores, 2048 MiB and 16384 MiB on disk it may"
                                 + " use");
         assertThat(problem.remedy()).contains("wait until a run ends");
     }
@@ -134,9 +134,7 @@ final class SchedulerTest {
         assertThat(schedule(gathering(3, MIB, command), List.of(FAR), List.of()).orThrow().agent())
                 .isEqualTo("far");
         assertThat(only(schedule(gathering(4, MIB, command), List.of(FAR), List.of())).message())
-                .startsWith(
-                        "the run needs 8 slices, 16000 thousandths of a core, 2048 MiB and 4 MiB on"
-                                + " disk;");
+                .startsWith("the run needs 8 slices, 16 cores, 2048 MiB and 4 MiB on" + " disk;");
     }
 
     @Test
@@ -152,8 +150,8 @@ final class SchedulerTest {
         Problem problem = only(schedule(three("meteo"), List.of(NEAR), running));
         assertThat(problem.code()).isEqualTo("RNK-SCHEDULE-002");
         assertThat(problem.message())
-                .contains("'near' has 8000 thousandths of a core and 1024 MiB")
-                .contains("6000 thousandths of a core and 768 MiB are in use");
+                .contains("'near' has 8 cores and 1024 MiB")
+                .contains("6 cores and 768 MiB are in use");
     }
 
     @Test

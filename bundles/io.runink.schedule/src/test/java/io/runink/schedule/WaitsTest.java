@@ -155,8 +155,8 @@ final class WaitsTest {
                             quota(it, 99, 4000, 1L << 40);
                         },
                         Cause.QUOTA,
-                        "this run needs 3 slices, 6000 thousandths",
-                        "with a quota of 99 slices, 6000 thousandths",
+                        "this run needs 3 slices, 6 cores",
+                        "with a quota of 99 slices, 6 cores",
                         it -> quota(it, 99, 6000, 1L << 40)));
     }
 
@@ -203,8 +203,8 @@ final class WaitsTest {
                         "it is larger than any node",
                         it -> it.await(waits(5)),
                         Cause.NO_NODE,
-                        "needs 10000 thousandths of a core and 1280 MiB: node 'n1' has 8000",
-                        "if node 'n1' had 10000 thousandths",
+                        "needs 10 cores and 1280 MiB: node 'n1' has 8 cores",
+                        "if node 'n1' had 10 cores",
                         it -> it.put(node("n2", 5))),
                 new Wait(
                         "the node is drained",
@@ -240,7 +240,7 @@ final class WaitsTest {
                             it.start(run("r2", "b", 2), "n1");
                         },
                         Cause.NO_ROOM,
-                        "of which 6000 thousandths of a core and 768 MiB are in use",
+                        "of which 6 cores and 768 MiB are in use",
                         "if run 'r2' ended",
                         it -> it.end("r2")),
                 new Wait(

@@ -15,13 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class WaitingRunTest {
 
     private static final Pattern QUOTA =
-            Pattern.compile(
-                    "with a quota of (\\d+) slices, (\\d+) thousandths of a core, (\\d+) MiB");
+            Pattern.compile("with a quota of (\\d+) slices, (\\d+) cores, (\\d+) MiB");
 
     @TempDir Path folder;
 
-    private void herd(Runi runi, String slices, String cpuMillis, String mebibytes)
-            throws IOException {
+    private void herd(Runi runi, String slices, String cores, String mebibytes) throws IOException {
         Files.writeString(
                 folder.resolve("narrow.herd"),
                 """
@@ -30,10 +28,10 @@ final class WaitingRunTest {
                 isolation = "process"
                 [quota]
                 slices = %s
-                cpu = %d
+                cpu = %s
                 memory = "%s MiB"
                 """
-                        .formatted(slices, Integer.parseInt(cpuMillis) / 1000, mebibytes));
+                        .formatted(slices, cores, mebibytes));
         runi.run("herd", "apply", "narrow.herd").exits(0);
     }
 
@@ -84,7 +82,7 @@ final class WaitingRunTest {
                   @step("Await")
                   @sink("csv://out/items.csv")
                 """);
-        herd(runi, "3", "6000", "768");
+        herd(runi, "3", "6", "768");
         runi.run("compile", "--scenario", "items.dsl", "--out", "items.jar").exits(0);
         String first = start(runi);
         await(runi, first, "running");

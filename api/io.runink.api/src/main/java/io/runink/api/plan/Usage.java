@@ -2,6 +2,7 @@ package io.runink.api.plan;
 
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
+import java.math.BigDecimal;
 
 /**
  * How much is needed, in use, or allowed.
@@ -98,12 +99,18 @@ public record Usage(long slices, long cpuMillis, long memoryBytes, long storageB
                 && storageBytes <= limit.storageBytes;
     }
 
+    /** Thousandths of a core in the unit that scenarios and herds state: {@code 2.5 cores}. */
+    public static String cores(long cpuMillis) {
+        return BigDecimal.valueOf(cpuMillis, 3).stripTrailingZeros().toPlainString()
+                + (cpuMillis == 1000 ? " core" : " cores");
+    }
+
     /**
      * In words, for messages. Slices and scratch space are left out for an agent, which limits
      * neither.
      */
     public String text(boolean ofHerd) {
-        String cpu = cpuMillis + " thousandths of a core";
+        String cpu = cores(cpuMillis);
         String memory = memoryBytes / MEBIBYTE + " MiB";
         return ofHerd
                 ? slices
