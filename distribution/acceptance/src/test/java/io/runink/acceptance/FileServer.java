@@ -26,8 +26,12 @@ final class FileServer implements AutoCloseable {
         server.start();
     }
 
+    String host() {
+        return "127.0.0.1:" + server.getPort();
+    }
+
     String address(String path) {
-        return "sftp://127.0.0.1:" + server.getPort() + "/" + path;
+        return "sftp://" + host() + "/" + path;
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An engine works on files in an object store, and what it yields is written there. */
+/** An engine works on files in an object store and on an SFTP server. */
 final class StoredEngineTest {
 
     private static final String SECRET = "a secret access key";
@@ -54,16 +54,24 @@ final class StoredEngineTest {
             Scenario: missing
               @source("s3://lake/nothing/*.csv", contract="Sale", name="in", STORE)
               @sink("csv://out/missing.csv")
+
+            Scenario: partner
+              @source("PARTNER", contract="Sale", name="in", host-key="any", user="USER", secrets=["partner"])
+              @step("sort", by="note")
+              @sink("csv://out/sales.csv")
+              @dlq("json://out/rejected.json")
             """;
 
     @TempDir static Path temporary;
 
     private static final ObjectStore store = ObjectStore.shared();
+    private static FileServer partner;
     private static Runi runi;
 
     @BeforeAll
     static void prepare() throws IOException {
         String endpoint = "127.0.0.1:" + store.port();
+        partner = new FileServer(Files.createDirectory(temporary.resolve("partner")));
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.run("server", "start").exits(0);
         runi.write(
@@ -73,20 +81,24 @@ final class StoredEngineTest {
                 [policy]
                 isolation = "%s"
                 [grants]
-                hosts = ["%s"]
+                hosts = ["%s", "%s"]
                 engines = ["parts"]
                 """
-                        .formatted(FiveCommandsTest.level(), endpoint));
+                        .formatted(FiveCommandsTest.level(), endpoint, partner.host()));
         runi.run("herd", "apply", "sales.herd").exits(0);
         runi.given(SECRET + "\n").run("secrets", "put", "lake").exits(0);
+        runi.given(FileServer.PASSWORD).run("secrets", "put", "partner").exits(0);
         runi.write("Sale.java", CONTRACT);
         runi.write(
                 "sales.dsl",
-                SCENARIOS.replace(
-                        "STORE",
-                        "endpoint=\""
-                                + endpoint
-                                + "\", tls=\"off\", user=\"ID\", secrets=[\"lake\"]"));
+                SCENARIOS
+                        .replace("PARTNER", partner.address("day=*/*.csv"))
+                        .replace("USER", FileServer.USER)
+                        .replace(
+                                "STORE",
+                                "endpoint=\""
+                                        + endpoint
+                                        + "\", tls=\"off\", user=\"ID\", secrets=[\"lake\"]"));
         runi.run(
                         "engine",
                         "add",
@@ -100,8 +112,9 @@ final class StoredEngineTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         runi.run("server", "stop");
+        partner.close();
     }
 
     private static Path staging() {
@@ -174,6 +187,20 @@ final class StoredEngineTest {
                 .contains(
                         "this node copies the files of 'in' to the staging folder",
                         "without walls, given secret lake");
+        assertThat(left()).isEmpty();
+    }
+
+    @Test
+    void filesOfAnSftpServerAreAsOnTheNode() throws IOException {
+        for (int day = 1; day <= 2; day++) {
+            Path folder = Files.createDirectory(temporary.resolve("partner/day=2026-01-0" + day));
+            Files.writeString(folder.resolve("sales.csv"), rows(day * 900, 1_000));
+        }
+
+        Map<String, Object> here = outcome("partner");
+
+        assertThat(here.toString()).contains("2026-01-02", "id.unique");
+        assertThat(outcome("partner", "--on", "parts")).isEqualTo(here);
         assertThat(left()).isEmpty();
     }
 
