@@ -13,7 +13,9 @@ enum SourceError implements ErrorCode {
     /** Names that are unknown or missing; a warning. */
     COLUMNS_DIFFER("RNK-SOURCE-003"),
     /** A file that is no text, or text of another encoding. */
-    FOREIGN("RNK-SOURCE-004");
+    FOREIGN("RNK-SOURCE-004"),
+    /** A header with a blank behind each separator; a warning. */
+    PADDED("RNK-SOURCE-005");
 
     private final String code;
 

@@ -98,6 +98,7 @@ public final class SourceNames implements SourceColumns {
         }
         check(match.known(), match.missing(), all);
         differ(match.missing(), match.unknown());
+        padding(all);
         declared = true;
         unknown.addAll(match.unknown());
         return match.columns();
@@ -218,6 +219,23 @@ public final class SourceNames implements SourceColumns {
                     SourceError.COLUMNS_DIFFER.problem(
                             "source '" + source + "' " + String.join(" and ", parts),
                             "if one is meant by another, name it with @Name(\"…\")"));
+        }
+    }
+
+    /** Names match in spite of their blanks, but the texts below them would keep theirs. */
+    private void padding(List<String> all) {
+        List<String> later = all.stream().skip(1).filter(it -> !it.isBlank()).toList();
+        if (!later.isEmpty()
+                && later.stream().allMatch(it -> it.startsWith(" "))
+                && warned.add(SourceError.PADDED.code())) {
+            warnings.accept(
+                    SourceError.PADDED.problem(
+                            "source '"
+                                    + source
+                                    + "' has a blank behind each separator of its header, and texts"
+                                    + " keep such blanks",
+                            "say at a source of CSV what they are: blanks=\"trim\" or"
+                                    + " blanks=\"keep\""));
         }
     }
 

@@ -60,6 +60,18 @@ final class SourceNamesTest {
     }
 
     @Test
+    void aBlankBehindEachSeparatorIsWarnedOfOnce() {
+        SourceNames names = names(false);
+        names.header(List.of(" order_id", "total"));
+        assertThat(warnings).isEmpty();
+
+        names.header(List.of("order_id", " total"));
+        names.header(List.of("order_id", " total"));
+
+        assertThat(warnings).singleElement().asString().contains("RNK-SOURCE-005", "blanks=");
+    }
+
+    @Test
     void aNameThatCouldBeTwoColumnsEndsTheRun() {
         assertThatThrownBy(() -> names(false).header(List.of("OrderID", "ORDER ID")))
                 .hasMessageStartingWith("RNK-SOURCE-002");

@@ -24,6 +24,8 @@ import io.runink.spi.connector.TextOptions;
             "comment=character::what begins a line that is none of the data",
             "empty=choice:missing|text:what two quotes with nothing between them are: a missing"
                     + " value, unless said, or empty text",
+            "blanks=choice:keep|trim:what blanks around a field are: part of it, unless said, or"
+                    + " padding that trim drops",
             TextOptions.ENCODING,
             TextOptions.DECIMAL,
             TextOptions.DATES,

@@ -26,6 +26,13 @@ final class CsvHeaderDetector {
     private final CsvTokenizer fields;
     private final Optional<String> separator;
     private final int headerLine;
+
+    /**
+     * Whether the scenario says what blanks around fields are: the platform warns of them
+     * otherwise.
+     */
+    private final boolean blanksSaid;
+
     private CsvFormat format;
 
     private int[] columns = new int[0];
@@ -44,6 +51,7 @@ final class CsvHeaderDetector {
         this.fields = fields;
         this.format = format;
         this.separator = context.option(CsvFormat.SEPARATOR);
+        this.blanksSaid = context.option(CsvFormat.BLANKS).isPresent();
         this.headerLine = context.option(CsvFormat.HEADER_LINE).map(Integer::parseInt).orElse(-1);
     }
 
@@ -188,7 +196,7 @@ final class CsvHeaderDetector {
     }
 
     private void declare() throws IOException {
-        names = texts();
+        names = blanksSaid ? texts().stream().map(String::strip).toList() : texts();
         if (names.size() > 1) {
             written = Arrays.copyOfRange(fields.bytes(), fields.rawStart(), fields.rawEnd());
         }

@@ -31,6 +31,7 @@ final class CsvReader implements SourceReader {
     /** Whether a field of two quotes is an empty text, not a missing one. */
     private final boolean kept;
 
+    private final boolean trim;
     private final List<Field> contract;
 
     /** The contract's column for each of the file's. */
@@ -56,6 +57,7 @@ final class CsvReader implements SourceReader {
         this.batchRows = settings.batchRows();
         this.limit = settings.recordBytes();
         this.kept = context.option("empty").filter("text"::equals).isPresent();
+        this.trim = format.trim();
         this.contract = context.contract().fields();
     }
 
@@ -138,10 +140,21 @@ final class CsvReader implements SourceReader {
         for (int i = 0; i < count; i++) {
             if (columns[i] != SourceColumns.NONE
                     && (fields.length(i) > 0 || (kept && fields.quoted(i) && text(columns[i])))) {
-                batch.set(columns[i], fields.bytes(i), fields.start(i), fields.length(i));
+                batch.set(columns[i], fields.bytes(i), fields.start(i), length(i));
             }
         }
         batch.end();
+    }
+
+    /** A field's length without the padding behind it; the tokenizer has skipped that before it. */
+    private int length(int field) {
+        int length = fields.length(field);
+        if (trim && !fields.quoted(field)) {
+            while (fields.bytes(field)[fields.start(field) + length - 1] == ' ') {
+                length--;
+            }
+        }
+        return length;
     }
 
     /**

@@ -18,7 +18,7 @@ final class CsvTokenizer {
     private SwarScanner marks;
     private int separator;
     private int quote;
-    private int comment;
+    private CsvFormat format;
     private int[] starts = new int[64];
     private int[] ends = new int[64];
     private byte[] forms = new byte[64];
@@ -46,6 +46,7 @@ final class CsvTokenizer {
     CsvTokenizer(RecordBuffer buffer, int limit, CsvFormat format) {
         this.buffer = buffer;
         this.limit = limit;
+        this.format = format;
         marks = new SwarScanner(format);
         format(format);
     }
@@ -54,7 +55,7 @@ final class CsvTokenizer {
     void format(CsvFormat format) {
         separator = format.separator();
         quote = format.quote();
-        comment = format.comment();
+        this.format = format;
         marks = new SwarScanner(format);
     }
 
@@ -80,11 +81,11 @@ final class CsvTokenizer {
         if (!more(0)) {
             return CsvRecordKind.NOTHING;
         }
-        if (comment >= 0 && peek(0) == comment) {
+        if (format.comment() >= 0 && peek(0) == format.comment()) {
             skipLine(CsvRecordKind.COMMENT);
             return CsvRecordKind.COMMENT;
         }
-        if (plain()) {
+        if (!format.trim() && plain()) {
             return endOfRecord();
         }
         while (true) {
@@ -190,6 +191,9 @@ final class CsvTokenizer {
     private CsvRecordKind field() throws IOException {
         if (count == starts.length) {
             widen();
+        }
+        while (format.trim() && at <= limit && more(at) && peek(at) == ' ') {
+            at++;
         }
         if (more(at) && peek(at) == quote) {
             return quoted();

@@ -104,6 +104,15 @@ final class CsvConnectorTest {
     }
 
     @Test
+    void blanksAreTextUnlessTheScenarioCallsThemPadding() throws IOException {
+        String file = "a, b\n x y ,  1 \r\n2, \" q, r \"\n3,   \n   \n4, \"open\n5, last ";
+        assertThat(read(Map.of("blanks", List.of("trim")), file))
+                .containsExactly("2:x y|1", "3:2| q, r ", "4:3|-", "7:5|last", "6!SYNTAX");
+        assertThat(read(Map.of("blanks", List.of("keep")), "a, b\n x , 1\n"))
+                .containsExactly("2: x | 1");
+    }
+
+    @Test
     void emptyTextIsToldFromAMissingValueWhereTheScenarioWantsIt() throws IOException {
         Contract typed = contract("n:int64", "a", "b");
         List<List<@org.jspecify.annotations.Nullable String>> rows =
