@@ -75,7 +75,8 @@ final class Round {
     }
 
     /**
-     * Lets all compete. Whether it is to be done again, so that the next decision finds nothing.
+     * Lets all compete. Whether it is to be done again, so that the next decision finds nothing but
+     * what comes of stopping the runs placed now.
      */
     private boolean pass() {
         int before = placements.size();
@@ -221,7 +222,13 @@ final class Round {
         if (kept.mayKeep(node)) {
             return nodeFor(those, run);
         }
-        return node == NodeTable.NOWHERE ? kept.lend(those) : node;
+        // What is lent is used up, also by a backfill that would then be refused for want of more.
+        return node == NodeTable.NOWHERE && !leavesRoom(those) ? kept.lend(those) : node;
+    }
+
+    /** Whether such a run starts only if another of its size would fit an open node beside it. */
+    private boolean leavesRoom(RunClass those) {
+        return those.backfill() && backfilling;
     }
 
     /**
@@ -261,7 +268,7 @@ final class Round {
         long ends = Working.endOf(now, those.needs().timeoutMillis());
         Working working = Working.of(placed.assignment(), null, false, those.herd(), nodes, ends);
         index.start(working);
-        boolean leaves = those.backfill() && backfilling;
+        boolean leaves = leavesRoom(those);
         if (leaves) {
             kept.keepAll();
         }

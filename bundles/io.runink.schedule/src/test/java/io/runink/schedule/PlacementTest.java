@@ -215,6 +215,19 @@ final class PlacementTest {
                 .containsExactly(new Reservation("large", "n1", NOW.plus(Duration.ofMinutes(30))));
     }
 
+    /** One slice is left beside the kept room, and the backfill's herd has the first turn. */
+    @Test
+    void aBackfillThatMayNotStartTakesNoKeptRoomFromALiveRun() {
+        cluster.put(node("n1", 6));
+        cluster.start(timed("r1", 3, NOW, Duration.ofMinutes(30)), "n1");
+        cluster.start(run("p1", "b", 1, Demands.NONE, Priority.BACKFILL, NOW, null), "n1");
+        cluster.await(run("large", "a", 4, Demands.NONE, Priority.LIVE, LONG_AGO, null));
+        cluster.await(run("p2", "b", 1, Demands.NONE, Priority.BACKFILL, NOW, null));
+        cluster.await(run("live", "a", 1, Demands.NONE, Priority.LIVE, NOW, null));
+
+        assertThat(placed()).containsExactly("live on n1");
+    }
+
     @Test
     void roomIsKeptWhereItIsFreeFirst() {
         cluster.put(node("n1", 4));

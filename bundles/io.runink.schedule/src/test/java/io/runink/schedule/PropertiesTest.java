@@ -28,22 +28,36 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds of every decision, whatever happens on a cluster. */
 final class PropertiesTest {
 
-    private static final int STEPS = Boolean.getBoolean("runink.long") ? 20_000 : 600;
+    private static final boolean LONG = Boolean.getBoolean("runink.long");
+
+    /** The queue grows with each step, and the time for a step with it: more seeds find more. */
+    private static final int STEPS = LONG ? 2_500 : 600;
+
+    /** Decisions that may follow one with nothing new between; more would be a livelock. */
+    private static final int FOLLOWING_MAX = 3;
 
     private final TestCluster cluster = new TestCluster();
     private final SchedulerComponent follower = new SchedulerComponent();
     private final Map<String, Integer> stops = new HashMap<>();
     private int started;
     private int kept;
+    private int followed;
+
+    static LongStream seeds() {
+        return LongStream.concat(
+                LongStream.of(1, 7, 42, 20_270_301), LongStream.range(100, LONG ? 116 : 100));
+    }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 7, 42, 20_270_301})
+    @MethodSource("seeds")
     void holdWhateverHappens(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         for (String name : List.of("a", "b", "c")) {
@@ -63,15 +77,7 @@ final class PropertiesTest {
             assertThat(FairShare.decide(shuffled(view, seed + i), cluster.now))
                     .as("step %d: the order of what is listed does not matter", i)
                     .isEqualTo(decision);
-            eachPlacementPassesTheBarnsCheck(view, decision);
-            cluster.apply(decision);
-            decision.stops().forEach(it -> stops.merge(it.run(), 1, Integer::sum));
-            started += decision.placements().size();
-            kept += decision.reservations().size();
-
-            Decision again = cluster.decide();
-            assertThat(again.placements()).as("step %d: nothing is left to do", i).isEmpty();
-            noRoomIsLeftForWhoWaits(again);
+            noRoomIsLeftForWhoWaits(settle(decision, i));
             if (random.nextInt(3) == 0) {
                 cluster.stopped();
             }
@@ -79,6 +85,29 @@ final class PropertiesTest {
         assertThat(stops.values()).as("seed %d", seed).isNotEmpty().allMatch(it -> it <= 2);
         assertThat(started).isGreaterThan(STEPS / 5);
         assertThat(kept).isPositive();
+        assertThat(followed).as("decisions that left something to do").isLessThan(STEPS / 100);
+    }
+
+    /**
+     * Does what is decided until nothing is left to do. Preemption may leave work for the next
+     * decision: a stop tells when room is free, and a run can be stopped only once it is placed.
+     */
+    private Decision settle(Decision first, int step) {
+        Decision decision = first;
+        for (int i = 0; i <= FOLLOWING_MAX; i++) {
+            eachPlacementPassesTheBarnsCheck(cluster.view(), decision);
+            cluster.apply(decision);
+            decision.stops().forEach(it -> stops.merge(it.run(), 1, Integer::sum));
+            started += decision.placements().size();
+            kept += decision.reservations().size();
+            Decision next = cluster.decide();
+            if (next.placements().isEmpty()) {
+                return next;
+            }
+            followed++;
+            decision = next;
+        }
+        throw new AssertionError("step " + step + ": decisions do not come to rest");
     }
 
     private void happens(SplittableRandom random, int step) {
