@@ -126,6 +126,7 @@
     <maven.resources.version>3.3.1</maven.resources.version>
     <maven.clean.version>3.4.1</maven.clean.version>
     <maven.install.version>3.1.4</maven.install.version>
+    <maven.jar.version>3.4.2</maven.jar.version>
     <maven.assembly.version>3.7.1</maven.assembly.version>
     <jdeb.version>1.14</jdeb.version>
     <exec.maven.version>3.5.1</exec.maven.version>
@@ -460,6 +461,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>${maven.install.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>${maven.jar.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
