@@ -363,9 +363,9 @@ final class RaftBarn implements Barn, AutoCloseable {
 
     /** Takes a snapshot now; returns the last index in it. */
     long snapshot() {
-        await(
-                "a snapshot of the Barn",
-                () -> CompletableFuture.anyOf(machine.snapshotFailure(), node.snapshot()));
+        // A request that fails is awaited too: until it ends, the next would share its answer.
+        CompletableFuture<Void> failure = machine.snapshotFailure();
+        await("a snapshot of the Barn", () -> node.snapshot().thenApply(_ -> failure.getNow(null)));
         return snapshotIndex();
     }
 
