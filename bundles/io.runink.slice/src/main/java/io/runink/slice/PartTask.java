@@ -73,7 +73,7 @@ final class PartTask {
         BufferAllocator allocator = new RootAllocator(MemoryBudget.allocatorBytes(all));
         Path keyFile = file("keys");
         try (PartKeys keys = new PartKeys(part, work.parts().size(), keyFile)) {
-            SlicePart slice = new SlicePart(source, keys);
+            SlicePart slice = new SlicePart(source, keys, work.masked().contains(part));
             Claim claim = claim(allocator);
             Grants granted = new Grants(claim, grants);
             try {
@@ -116,7 +116,8 @@ final class PartTask {
                         slice.first(),
                         slice.next(),
                         slice.states(),
-                        pipeline.report().seen());
+                        pipeline.report().seen(),
+                        slice.raw());
         allocator.close();
         return answer;
     }

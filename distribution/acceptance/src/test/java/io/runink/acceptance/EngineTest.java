@@ -1,5 +1,6 @@
 package io.runink.acceptance;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -118,6 +119,24 @@ final class EngineTest {
                     .isEqualTo(here);
         }
         assertThat(temporary.resolve("staging").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void anUndeclaredColumnMasksMalformedRowsOfAllLaterParts() throws IOException {
+        json();
+        String broken = "{\"id\": 9000, \"amount\": %s\n";
+        Files.writeString(runi.folder().resolve("in/0.json"), broken.formatted("early"), APPEND);
+        Files.writeString(
+                runi.folder().resolve("in/1.json"),
+                "{\"id\": 9001, \"amount\": 1, \"phone\": \"555\"}\n",
+                APPEND);
+        Files.writeString(runi.folder().resolve("in/2.json"), broken.formatted("late"), APPEND);
+        Object here = outcome("from-json", "out/total.json").get("rejected");
+        engine(6);
+
+        assertThat(String.valueOf(here)).contains("early", "***").doesNotContain("late");
+        assertThat(outcome("from-json", "out/total.json", "--on", "parts").get("rejected"))
+                .isEqualTo(here);
     }
 
     @Test

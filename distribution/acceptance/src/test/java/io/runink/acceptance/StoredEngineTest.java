@@ -35,7 +35,7 @@ final class StoredEngineTest {
             @contract("Sale.java")
             Feature: sales
             Scenario: sorted
-              @source("s3://lake/parts/day=*/*", format="csv", contract="Sale", name="in", STORE)
+              @source("s3://lake/days/day=*/*", format="csv", contract="Sale", name="in", STORE)
               @step("sort", by="note")
               @sink("csv://out/sales.csv")
               @dlq("json://out/rejected.json")
@@ -164,9 +164,9 @@ final class StoredEngineTest {
 
     @Test
     void partitionsPackedFilesAndLinesAreAsOnTheNode() throws IOException {
-        put("parts/day=2026-01-01/a.csv", rows(0, 3_000));
-        store.put("parts/day=2026-01-02/b.csv.gz", Packed.gzip(rows(2_900, 500)));
-        put("parts/day=2026-01-03/c.csv", rows(3_300, 2_000));
+        put("days/day=2026-01-01/a.csv", rows(0, 3_000));
+        store.put("days/day=2026-01-02/b.csv.gz", Packed.gzip(rows(2_900, 500)));
+        put("days/day=2026-01-03/c.csv", rows(3_300, 2_000));
 
         Map<String, Object> here = outcome("sorted");
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the line of the first row behind the part
  * @param states what rules over whole datasets have seen
  * @param seen how many rows each node held against its rules
+ * @param raw what became of the text of its malformed rows
  */
 public record PartAnswer(
         List<Problem> problems,
@@ -31,7 +32,20 @@ public record PartAnswer(
         long first,
         long next,
         List<CheckState> states,
-        SortedMap<String, Long> seen) {
+        SortedMap<String, Long> seen,
+        RawText raw) {
+
+    /**
+     * The text of malformed rows is masked from where a source has an undeclared column.
+     *
+     * @param masked whether it is at the end of the part, and so in all later parts of the source
+     * @param shown whether the part has shown some before
+     */
+    public record RawText(boolean masked, boolean shown) {
+
+        /** Of rows that were not parsed from a source. */
+        public static final RawText NONE = new RawText(false, false);
+    }
 
     public PartAnswer {
         problems = List.copyOf(problems);
@@ -54,6 +68,7 @@ public record PartAnswer(
                 first,
                 next,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                RawText.NONE);
     }
 }

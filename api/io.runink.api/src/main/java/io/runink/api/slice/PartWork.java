@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosen the parts that are judged, one by each task
  * @param parts of all sources, in the order of their rows
  * @param keys what rows of earlier parts hold
+ * @param masked the parts that lie behind an undeclared column of their source
  */
 public record PartWork(
         @Nullable Claim claim,
@@ -21,7 +22,8 @@ public record PartWork(
         String code,
         List<Integer> chosen,
         List<SourcePart> parts,
-        List<KeyChunk> keys)
+        List<KeyChunk> keys,
+        List<Integer> masked)
         implements TaskWork {
 
     public PartWork {
@@ -29,5 +31,6 @@ public record PartWork(
         chosen = List.copyOf(chosen);
         parts = List.copyOf(parts);
         keys = List.copyOf(keys);
+        masked = List.copyOf(masked);
     }
 }

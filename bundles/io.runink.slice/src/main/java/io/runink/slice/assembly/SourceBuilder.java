@@ -75,8 +75,9 @@ record SourceBuilder(
         Rejector malformed = outputs.malformed(contract(node), node.name(), rejections);
         NodeOutput output = output(node, List.of(malformed), rejections);
         Optional<Repairs> repairs = context.grants().repairs(node.name());
-        Rows rows = rows(node, false, repairs);
         SlicePart part = context.part();
+        // A copy of a file in a storage masks what the node's readers of that storage would.
+        Rows rows = rows(node, part != null && part.source().original() != null, repairs);
         SourceBatch batch = rows.batch().apply(malformed);
         Grant grant = context.grants().of(endpoint);
         SourceFiles files =
@@ -169,6 +170,10 @@ record SourceBuilder(
         }
         boolean confidential = SensitiveColumns.anyOf(context.dag(), contract);
         SourceNames names = new SourceNames(node.name(), contract, confidential, report::warn);
+        SlicePart part = context.part();
+        if (part != null) {
+            part.names(names);
+        }
         return new Rows(
                 shared ? names.shared() : names,
                 repaired(

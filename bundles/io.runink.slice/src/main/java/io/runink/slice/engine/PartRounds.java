@@ -16,15 +16,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
  * Has parts judged until what they say holds of all rows. Each part is judged as if it stood alone;
- * those are judged again that were cut within a row, or have keys that an earlier part holds.
+ * those are judged again that were cut within a row, show text that an earlier part says to mask,
+ * or have keys that an earlier part holds.
  */
 final class PartRounds {
 
@@ -35,6 +38,7 @@ final class PartRounds {
     private final int parts;
     private final List<PartAnswer> answers = new ArrayList<>();
     private List<KeyChunk> keys = List.of();
+    private List<Integer> masked = List.of();
 
     /**
      * Rounds over parts.
@@ -63,6 +67,9 @@ final class PartRounds {
             open = starts.move(answers);
         }
         EngineTasks.refuse(answers);
+        masked = behindUndeclared();
+        judge(masked.stream().filter(it -> answers.get(it).raw().shown()).toList());
+        EngineTasks.refuse(answers);
         int levels = levels(claim.dag(), nodes);
         Map<Integer, Long> known = new HashMap<>();
         for (int level = 0; level < levels; level++) {
@@ -85,6 +92,22 @@ final class PartRounds {
         return answers;
     }
 
+    /** The parts in which one reader of their whole source would have met an undeclared column. */
+    private List<Integer> behindUndeclared() {
+        List<SourcePart> all = starts.parts();
+        Set<String> met = new HashSet<>();
+        List<Integer> behind = new ArrayList<>();
+        for (int i = 0; i < parts; i++) {
+            String source = all.get(i).source();
+            if (met.contains(source)) {
+                behind.add(i);
+            } else if (answers.get(i).raw().masked()) {
+                met.add(source);
+            }
+        }
+        return behind;
+    }
+
     /** Judges some parts, and takes what they answer in place of what they answered before. */
     private void judge(List<Integer> some) throws IOException {
         if (some.isEmpty()) {
@@ -92,7 +115,14 @@ final class PartRounds {
         }
         PartWork work =
                 new PartWork(
-                        claim, nodes, tasks.folder(), tasks.code(), some, starts.parts(), keys);
+                        claim,
+                        nodes,
+                        tasks.folder(),
+                        tasks.code(),
+                        some,
+                        starts.parts(),
+                        keys,
+                        masked);
         List<PartAnswer> answered = tasks.each(work, some.size(), PartAnswer.class);
         for (int i = 0; i < some.size(); i++) {
             answers.set(some.get(i), answered.get(i));
@@ -104,7 +134,15 @@ final class PartRounds {
         List<String> files =
                 answers.stream().map(PartAnswer::keys).filter(it -> !it.isEmpty()).toList();
         PartWork work =
-                new PartWork(null, List.of(), tasks.folder(), "", List.of(), List.of(), List.of());
+                new PartWork(
+                        null,
+                        List.of(),
+                        tasks.folder(),
+                        "",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of());
         List<KeyChunk> chunks = new ArrayList<>();
         SortedMap<Integer, Long> digests = new TreeMap<>();
         for (KeyAnswers answered :

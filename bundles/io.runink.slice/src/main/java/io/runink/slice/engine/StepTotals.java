@@ -124,6 +124,7 @@ record StepTotals(String node, List<Integer> edges) {
                 answer.first(),
                 answer.next(),
                 answer.states(),
-                answer.seen());
+                answer.seen(),
+                answer.raw());
     }
 }

@@ -115,6 +115,7 @@ public final class PartRows implements SourceBatch {
     public void malformed(
             long read, Malformation malformation, String found, byte[] raw, int length) {
         if (!skips(read)) {
+            slice.malformed();
             rows.malformed(before + line(read), malformation, found, raw, length);
         }
     }
@@ -122,6 +123,7 @@ public final class PartRows implements SourceBatch {
     @Override
     public void malformed(Extent extent, Malformation malformation, String found, byte[] raw) {
         if (!skips(extent.line())) {
+            slice.malformed();
             long more = part.from() == 0 ? 0 : part.from() - part.head();
             rows.malformed(
                     new Extent(

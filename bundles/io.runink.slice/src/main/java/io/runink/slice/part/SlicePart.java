@@ -2,12 +2,15 @@ package io.runink.slice.part;
 
 import io.runink.api.contract.Rule;
 import io.runink.api.slice.CheckState;
+import io.runink.api.slice.PartAnswer;
 import io.runink.api.slice.SourcePart;
+import io.runink.slice.source.SourceNames;
 import io.runink.spi.contract.Check;
 import io.runink.spi.contract.KeyedCheck;
 import io.runink.spi.contract.SummedCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** A slice that has a part of one source: where its rows begin and end, and the keys they have. */
 public final class SlicePart {
@@ -18,16 +21,43 @@ public final class SlicePart {
     private final SourcePart source;
     private final PartKeys keys;
     private final List<CheckState> states = new ArrayList<>();
+    private final boolean behindUndeclared;
+    private BooleanSupplier undeclared = () -> false;
+    private boolean shown;
     private long first = NONE;
     private long next = NONE;
 
-    public SlicePart(SourcePart source, PartKeys keys) {
+    /**
+     * A part.
+     *
+     * @param behindUndeclared whether an earlier part of the source met an undeclared column
+     */
+    public SlicePart(SourcePart source, PartKeys keys, boolean behindUndeclared) {
+        this.behindUndeclared = behindUndeclared;
         this.source = source;
         this.keys = keys;
     }
 
     public SourcePart source() {
         return source;
+    }
+
+    /** Tells the names of its source what earlier parts met, and learns what this one meets. */
+    public void names(SourceNames names) {
+        if (behindUndeclared) {
+            names.undeclaredElsewhere();
+        }
+        undeclared = names::undeclared;
+    }
+
+    /** One of its rows is malformed. */
+    void malformed() {
+        shown |= !undeclared.getAsBoolean();
+    }
+
+    /** What became of the text of its malformed rows. */
+    public PartAnswer.RawText raw() {
+        return new PartAnswer.RawText(undeclared.getAsBoolean(), shown);
     }
 
     /** A row begins at a line of the file; returns whether it belongs to the next part. */

@@ -118,7 +118,8 @@ public final class StepTask {
                 0,
                 0,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                PartAnswer.RawText.NONE);
     }
 
     /** Memory is shared out as in a slice that has this node alone. */

@@ -44,6 +44,7 @@ public final class SourceNames implements SourceColumns {
     private final Set<String> warned = new HashSet<>();
     private boolean declared;
     private boolean shared;
+    private boolean elsewhere;
 
     /**
      * The names of a source.
@@ -155,9 +156,14 @@ public final class SourceNames implements SourceColumns {
         };
     }
 
+    /** The source has undeclared columns in a part that another task reads. */
+    public synchronized void undeclaredElsewhere() {
+        elsewhere = true;
+    }
+
     /** Whether the source has undeclared columns. */
-    synchronized boolean undeclared() {
-        return !unknown.isEmpty() || (shared && !declared);
+    public synchronized boolean undeclared() {
+        return elsewhere || !unknown.isEmpty() || (shared && !declared);
     }
 
     /** The source has ended: checks the names that its rows brought. */
