@@ -69,6 +69,13 @@ export function headline(nodes: readonly ClusterNode[]): string {
   return draining > 0 ? `${count(draining)} of ${many(nodes.length, "node")} ${draining === 1 ? "takes" : "take"} no more runs` : `${many(nodes.length, "node")}, ready`;
 }
 
+/** Slices that a run has claimed, apart from those of the warm pool. */
+export function occupation(slices: readonly Slice[]): string {
+  const claimed = slices.filter((it) => it.state === "WORKING").length;
+  const warm = slices.length - claimed;
+  return `${many(claimed, "slice")} at work${warm > 0 ? `, ${count(warm)} kept warm` : ""}`;
+}
+
 /** How long the runs of a node may go on that drains: the standard of `runi nodes drain`. */
 const WITHIN = "10m";
 

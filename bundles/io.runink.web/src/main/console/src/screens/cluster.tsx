@@ -2,7 +2,7 @@ import { to } from "../address";
 import { useAnswer } from "../api";
 import { ours, useRuns } from "../herd";
 import type { Barn, Slice } from "../model";
-import { type ClusterNode, condition, headline, offers, working } from "../nodes";
+import { type ClusterNode, condition, headline, occupation, offers, working } from "../nodes";
 import { Head, Section } from "../parts/frame";
 import { StateMark } from "../parts/marks";
 import { None, Read } from "../parts/say";
@@ -21,7 +21,7 @@ export function Cluster() {
     <Read answer={answer}>
       {({ barn }) => (
         <>
-          <Head title={barn.state !== "ready" ? `Not ready: ${barn.reason ?? barn.state}` : nodes.data ? headline(nodes.data.members) : `${many(barn.members.length, "node")}, ready`} facts={<span>{many(slices.length, "slice")} at work, {many(waiting.length, "run")} waiting for room</span>} command={["runi", "nodes", "list"]} />
+          <Head title={barn.state !== "ready" ? `Not ready: ${barn.reason ?? barn.state}` : nodes.data ? headline(nodes.data.members) : `${many(barn.members.length, "node")}, ready`} facts={<span>{occupation(slices)}, {many(waiting.length, "run")} waiting for room</span>} command={["runi", "nodes", "list"]} />
           <div class="sheet">
             <div>
               <Section title="Nodes" aside="a run works where its files are seen and there is room"><Read answer={nodes}>{({ members }) => <Nodes all={members} />}</Read></Section>
@@ -31,7 +31,7 @@ export function Cluster() {
                   <Table head={<tr><th>Slice</th><th>State</th><th class="wide">Herd</th><th>Run</th><th class="wide">Isolation</th><th class="num wide">Memory</th></tr>}>
                     {slices.map((it) => (
                       <tr key={it.name}>
-                        <td class="name">{plain(it.name)}</td><td>{it.state}</td><td class="wide">{plain(it.herd)}</td><td>{it.run ? <a class="code" href={to(["runs", it.run])}>{brief(it.run)}</a> : "–"}</td><td class="wide">{it.isolation}</td>
+                        <td class="name">{plain(it.name)}</td><td>{it.state.toLowerCase()}</td><td class="wide">{plain(it.herd)}</td><td>{it.run ? <a class="code" href={to(["runs", it.run])}>{brief(it.run)}</a> : "–"}</td><td class="wide">{it.isolation}</td>
                         <td class="num wide">{it.usage?.memoryBytes ? bytes(it.usage.memoryBytes) : "–"}{it.limits?.memoryBytes ? ` of ${bytes(it.limits.memoryBytes)}` : ""}</td>
                       </tr>
                     ))}

@@ -25,8 +25,8 @@ export function Engines() {
             <Table head={<tr><th>Engine</th><th>Address</th><th class="wide">Sources are cut</th><th>Herds</th></tr>}>
               {engines.map((it) => (
                 <tr key={it.name}>
-                  <td class="name"><a href={to(["cluster", "engines", it.name])}>{plain(it.name)}</a></td><td class="cause">{plain(it.address)}</td><td class="wide">{parts(it)}</td>
-                  <td class="cause">{it.herds.length === 0 ? <span class="quiet">none grants it</span> : plain(it.herds.join(", "))}</td>
+                  <td class="name"><a href={to(["cluster", "engines", it.name])}>{plain(it.name)}</a></td><td>{plain(it.address)}</td><td class="wide">{parts(it)}</td>
+                  {it.herds.length === 0 ? <td class="quiet">none grants it</td> : <td class="cause">{plain(it.herds.join(", "))}</td>}
                 </tr>
               ))}
             </Table>

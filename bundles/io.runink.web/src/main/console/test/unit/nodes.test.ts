@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type ClusterNode, condition, headline, offers, working } from "../../src/nodes";
+import { type ClusterNode, condition, headline, occupation, offers, working } from "../../src/nodes";
 
 function node(status: string, runs: string[] = [], others = 0): ClusterNode {
   const room = { memoryBytes: 1024, memoryUsed: 0, cpuMillis: 8000, cpuUsed: 0 };
@@ -16,6 +16,12 @@ describe("nodes", () => {
 
   it("count runs that one may not see", () => {
     expect(working(node("ready", ["r1"], 2))).toBe(3);
+  });
+
+  it("count slices of the warm pool apart from those at work", () => {
+    const slices = (...states: string[]) => states.map((state) => ({ name: "s1", state, herd: "", run: null, isolation: "full" }));
+    expect(occupation(slices("PARKED", "WORKING", "STARTING"))).toBe("1 slice at work, 2 kept warm");
+    expect(occupation(slices())).toBe("0 slices at work");
   });
 
   it("offer what their state allows", () => {
