@@ -107,6 +107,10 @@ final class GangTest {
         herd("walled", FiveCommandsTest.level());
         // Its steps may look at files of the test.
         herd("open", "process");
+        // Nodes learn of a folder from the first run in it, which the quickest of them coordinates.
+        // Once all see it, their names decide.
+        first.run(chain("known", "open", "")).exits(0);
+        await("all see the folder", () -> members(it -> !it.path("folders").isEmpty()).size() == 3);
     }
 
     private static void herd(String name, String isolation) throws IOException {
@@ -272,14 +276,18 @@ final class GangTest {
     @Test
     void aRunBeginsAnewWithoutTheNodeOfAGuestThatIsKilledHalfWay() throws Exception {
         Process command = first.start(chain("lost", "open", large, "Lower", "Await"));
-        await("half of the rows are through", () -> Files.exists(temporary.resolve("half")));
-        assertThat(members(it -> !it.path("runs").isEmpty()))
-                .extracting(it -> it.path("name").asText())
-                .containsExactly("n1", "n2");
-
         Runi guest = nodes.get(1);
-        Slices.kill(guest.run("server", "status", "--json").exits(0).json().path("pid").asLong());
-        Files.createFile(temporary.resolve("gate"));
+        try {
+            await("half of the rows are through", () -> Files.exists(temporary.resolve("half")));
+            assertThat(members(it -> !it.path("runs").isEmpty()))
+                    .extracting(it -> it.path("name").asText())
+                    .containsExactly("n1", "n2");
+            Slices.kill(
+                    guest.run("server", "status", "--json").exits(0).json().path("pid").asLong());
+        } finally {
+            // A run that is held for ever would keep the nodes from the other tests.
+            Files.createFile(temporary.resolve("gate"));
+        }
         JsonNode report = first.result(command).exits(0).json();
         guest.run("server", "start").exits(0);
         awaitAllReady();
