@@ -51,6 +51,11 @@ final class StoredEngineTest {
               @sink("csv://out/sales.csv")
               @dlq("json://out/rejected.json")
 
+            Scenario: lines
+              @source("s3://lake/lines/*.json", contract="Sale", name="in", STORE)
+              @sink("csv://out/sales.csv")
+              @dlq("json://out/rejected.json")
+
             Scenario: missing
               @source("s3://lake/nothing/*.csv", contract="Sale", name="in", STORE)
               @sink("csv://out/missing.csv")
@@ -188,6 +193,17 @@ final class StoredEngineTest {
                         "this node copies the files of 'in' to the staging folder",
                         "without walls, given secret lake");
         assertThat(left()).isEmpty();
+    }
+
+    @Test
+    void malformedRowsWithoutAHeaderAreMaskedAsOnTheNode() throws IOException {
+        String row = "{\"id\": %d, \"day\": \"2026-01-01\", \"note\": \"a\"}\n";
+        put("lines/a.json", row.formatted(1) + "{\"id\": 2, \"phone\n" + row.formatted(3));
+
+        Map<String, Object> here = outcome("lines");
+
+        assertThat(here.toString()).contains("***").doesNotContain("phone");
+        assertThat(outcome("lines", "--on", "parts")).isEqualTo(here);
     }
 
     @Test
