@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how much CPU time stays on the node when a trusted Spark cluster uses an object store.
 
-'node' and 'engine' read the governed trades from SeaweedFS and write Parquet files to it; 'engine'
+'node' and 'engine' read the governed trades from SeaweedFS and write both outputs to it; 'engine'
 also stages there. 'sql' is Spark SQL with the same rules, on local files and without encryption of
 its shuffle files. Every result is verified. CPU time is that of the processes, without the store
 and Spark's master and worker daemons. Memory is the peak RSS of the node's processes.
@@ -106,6 +106,7 @@ def workspace(cluster: Cluster) -> Path:
         scenario.read_text()
         .replace("csv://trades.csv", "s3://{lake}/trades.csv")
         .replace('parquet://valid.parquet"', 's3://{lake}/valid/", mode="append", format="parquet"')
+        .replace('json://rejected.json"', 's3://{lake}/dlq/", mode="append"')
     )
     runi(folder, "secrets", "put", "lake", given=KEY)
     runi(folder, "secrets", "put", "bench-key", given="runink-bench-key")
@@ -169,6 +170,15 @@ def measure(cluster: Cluster, command: list[str], folder: Path) -> Figures:
     )
 
 
+def download(directory: str, out: Path) -> None:
+    """Moves the files of an output out of the bucket."""
+    listing = curl("-H", "Accept: application/json", f"{BUCKET}/{directory}/?limit=10000")
+    for entry in json.loads(listing)["Entries"]:
+        if (file := Path(entry["FullPath"])).suffix:
+            curl("-o", out / f"{directory}-{file.name}", f"{BUCKET}/{directory}/{file.name}")
+    curl("-X", "DELETE", f"{BUCKET}/{directory}?recursive=true")
+
+
 def trial(cluster: Cluster, folder: Path, name: str, table: Path, expected: Path) -> Figures:
     out = WORK / "out"
     shutil.rmtree(out, ignore_errors=True)
@@ -191,13 +201,12 @@ def trial(cluster: Cluster, folder: Path, name: str, table: Path, expected: Path
             ],
             folder,
         )
-        (folder / "rejected.json").rename(out / "dlq.json")
-        for entry in json.loads(
-            curl("-H", "Accept: application/json", f"{BUCKET}/valid/?limit=10000")
-        )["Entries"]:
-            if (file := Path(entry["FullPath"])).suffix == ".parquet":
-                curl("-o", out / f"valid-{file.name}", f"{BUCKET}/valid/{file.name}")
-        curl("-X", "DELETE", f"{BUCKET}/valid?recursive=true")
+        download("valid", out)
+        download("dlq", out)
+        with open(out / "dlq.json", "wb") as queue:
+            for part in sorted(out.glob("dlq-*")):
+                queue.write(part.read_bytes())
+                part.unlink()
     if fault := governed.right(table, table, out, expected):
         raise SystemExit(f"{name} is wrong: {fault}")
     return figures

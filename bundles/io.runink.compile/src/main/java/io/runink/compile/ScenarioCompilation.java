@@ -202,14 +202,15 @@ final class ScenarioCompilation {
         List<LoweredNode> nodes =
                 new Lowering(flow, contracts, masks, problems)
                         .nodes().stream().map(datasets::bind).map(commands::attach).toList();
-        new IncrementalSinkCheck(plugins, problems).check(nodes, scenario.tags("dlq").findFirst());
+        Optional<Tag> dlq = scenario.tags("dlq").findFirst();
+        new IncrementalSinkCheck(plugins, problems).check(nodes, dlq);
         TableSinkCheck.check(nodes, contracts, problems);
         return Optional.of(
                 new Result(
                         scenario,
                         contracts,
                         nodes,
-                        new Authorities(contracts, plugins, problems).of(nodes),
+                        new Authorities(contracts, plugins, problems).of(nodes, dlq),
                         policy,
                         proposed,
                         PlacementTags.of(written, tags(nodes)),

@@ -78,7 +78,7 @@ final class DatasetResolver {
                             .flatMap(it -> plugins.descriptor(it.scheme(), direction(node)))
                             .filter(ConnectorDescriptor::remote);
             if (uri != null && connector.isPresent() && !uri.discards()) {
-                remote(dag, node, written, connector.get(), problems)
+                remote(request, node, written, connector.get(), problems)
                         .ifPresent(it -> texts.put(node.name(), it.toString()));
             } else if (uri != null && uri.program()) {
                 program(node, uri).ifPresent(problems::add);
@@ -106,7 +106,8 @@ final class DatasetResolver {
         return switch (node) {
             case Node.Source it -> it.options();
             case Node.Sink it -> it.options();
-            case Node.Step _, Node.Dlq _ -> Map.of();
+            case Node.Dlq it -> it.connectorOptions();
+            case Node.Step _ -> Map.of();
         };
     }
 
@@ -133,21 +134,25 @@ final class DatasetResolver {
 
     /** Parses the URI of an external dataset, whose host the scenario must declare. */
     private static Optional<RemoteUri> remote(
-            Dag dag,
+            RunRequest request,
             Node node,
             String written,
             ConnectorDescriptor connector,
             List<Problem> problems) {
         Optional<RemoteUri> uri = connector.remote(written, options(node));
-        if (uri.isEmpty() || node instanceof Node.Dlq) {
-            String example =
-                    node instanceof Node.Dlq
-                            ? "json://folder/rejected.json"
-                            : connector.scheme() + "://host:port/name";
+        if (node instanceof Node.Dlq && uri.filter(it -> queue(request, node, it)).isEmpty()) {
+            problems.add(
+                    ControlError.URI.problem(
+                            "the dead-letter queue must be a file, or a directory of an S3 connection",
+                            "use a URI such as 'json://folder/rejected.json'"));
+            return Optional.empty();
+        }
+        if (uri.isEmpty()) {
+            String example = connector.scheme() + "://host:port/name";
             problems.add(noUri(written.replaceFirst("://[^/]*@", "://…@"), node.name(), example));
             return Optional.empty();
         }
-        List<String> hosts = dag.authority(node.name()).hosts();
+        List<String> hosts = request.archive().dag().authority(node.name()).hosts();
         if (!hosts.contains(uri.get().endpoint())) {
             problems.add(
                     ControlError.HOST_UNDECLARED.problem(
@@ -163,12 +168,22 @@ final class DatasetResolver {
         return uri;
     }
 
+    /** The compiler has checked the scenario's own URI, but a request may override it. */
+    private static boolean queue(RunRequest request, Node node, RemoteUri uri) {
+        return uri.scheme().equals("s3")
+                && uri.name().endsWith("/")
+                && node.appends()
+                && (!request.outputs().containsKey(node.name())
+                        || request.connections().values().stream()
+                                .anyMatch(it -> it.contains(uri.toString())));
+    }
+
     private static void remoteTwice(
             Dag dag, SortedMap<String, String> remote, List<Problem> problems) {
         Map<String, String> written = new HashMap<>();
         remote.forEach((node, uri) -> {
             String other =
-                    dag.node(node) instanceof Node.Sink ? written.putIfAbsent(uri, node) : null;
+                    dag.node(node) instanceof Node.Source ? null : written.putIfAbsent(uri, node);
             if (other != null) {
                 problems.add(same(uri, other, node));
             }

@@ -95,7 +95,8 @@ final class EngineSplit {
     /** Returns the nodes that send rows to a node. */
     private Stream<String> before(Node node) {
         return dag.edges().stream()
-                .filter(it -> it.to().equals(node.name()) && it.kind() != Edge.Kind.REJECTIONS)
+                .filter(it -> it.to().equals(node.name()))
+                .filter(it -> it.kind() != Edge.Kind.REJECTIONS || node instanceof Node.Dlq)
                 .map(Edge::from);
     }
 
@@ -140,8 +141,9 @@ final class EngineSplit {
                     case Node.Step step ->
                             meeting(step, from).or(() -> rules(step.enforced(), step.output()));
                     case Node.Sink sink -> output(sink).or(() -> merging(from));
-                    case Node.Dlq _ ->
-                            Optional.of("the node stores rejected rows for review and replay");
+                    case Node.Dlq it ->
+                            Optional.of("tasks write rejected rows only to an S3 directory")
+                                    .filter(_ -> !dag.external(it));
                 };
         return own.or(() ->
                 before(node)

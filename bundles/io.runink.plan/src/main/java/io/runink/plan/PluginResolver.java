@@ -92,7 +92,7 @@ final class PluginResolver {
             case Node.Dlq dlq -> {
                 String uri = dlq.uri();
                 if (uri != null) {
-                    needs.add(Requirement.connector(scheme(uri), "sink"));
+                    needs.addAll(connectors(uri, dlq.connectorOptions(), "sink"));
                 }
             }
         }

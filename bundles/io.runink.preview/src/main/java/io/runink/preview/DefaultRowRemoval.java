@@ -3,20 +3,12 @@ package io.runink.preview;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Authority;
-import io.runink.api.dag.Dag;
-import io.runink.api.dag.DagArchive;
-import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.DatasetUri;
-import io.runink.api.dag.Node;
-import io.runink.api.error.RuninkException;
 import io.runink.api.plan.ErasureWork;
 import io.runink.api.run.RunReport;
-import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.Services;
-import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -31,29 +23,16 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * Removes rows with generated pipelines. Their options are added after compilation, so that no
- * scenario can use them.
- */
+/** Removes rows with generated pipelines. */
 @Component(service = RowRemoval.class)
 public final class DefaultRowRemoval implements RowRemoval {
-
-    private static final String NAME = "Looked";
-
-    private static final String JAVA =
-            """
-            import io.runink.api.*;
-            @Contract(id = "looked", version = "1.0.0") record Looked(String row) {}
-            """;
 
     private final Services services;
 
@@ -74,12 +53,18 @@ public final class DefaultRowRemoval implements RowRemoval {
         try (TemporaryFolder scratch = TemporaryFolder.make()) {
             Path out = scratch.path().resolve("rows.json");
             RunReport _ =
-                    run(
+                    InternalPipeline.run(
                             new AdHocPipeline(new ServiceContext(services, caller), tables.herd()),
                             scratch.path(),
                             work.tables().getFirst().uri(),
                             "json://" + out,
-                            it -> with(it, it.contracts(), options, Map.of(), authority(tables)));
+                            it ->
+                                    InternalPipeline.with(
+                                            it,
+                                            it.contracts(),
+                                            options,
+                                            Map.of(),
+                                            authority(tables)));
             List<ErasureWork.Result> results = new ArrayList<>();
             for (String line : Files.readAllLines(out)) {
                 String row = Objects.requireNonNull(AdHocPipeline.row(line).get("row"));
@@ -109,8 +94,9 @@ public final class DefaultRowRemoval implements RowRemoval {
     public boolean copy(Caller caller, Copy copy) {
         List<Contract> contracts = new ArrayList<>(copy.dag().contracts());
         contracts.replaceAll(it -> unchanging(it.name(), it));
-        contracts.removeIf(it -> it.name().equals(NAME));
-        contracts.add(unchanging(NAME, copy.dag().contract(copy.sink().contract())));
+        contracts.removeIf(it -> it.name().equals(InternalPipeline.NAME));
+        contracts.add(
+                unchanging(InternalPipeline.NAME, copy.dag().contract(copy.sink().contract())));
         Map<String, List<String>> source =
                 Map.of(
                         "non-finite",
@@ -124,12 +110,14 @@ public final class DefaultRowRemoval implements RowRemoval {
             // A run that writes elsewhere would count as a pipeline of the herd.
             Path out = scratch.path().resolve("copy");
             RunReport.Rows rows =
-                    run(
+                    InternalPipeline.run(
                                     new AdHocPipeline(context, copy.herd()),
                                     scratch.path(),
                                     new DatasetUri(copy.scheme(), copy.file()).toString(),
                                     new DatasetUri(copy.scheme(), out).toString(),
-                                    it -> with(it, contracts, source, sink, Authority.NONE))
+                                    it ->
+                                            InternalPipeline.with(
+                                                    it, contracts, source, sink, Authority.NONE))
                             .rows();
             Files.move(out, copy.copy());
             return rows.written() == rows.read();
@@ -162,82 +150,5 @@ public final class DefaultRowRemoval implements RowRemoval {
                 null,
                 List.of(),
                 new TreeMap<>());
-    }
-
-    private static Dag with(
-            Dag dag,
-            List<Contract> contracts,
-            Map<String, List<String>> source,
-            Map<String, List<String>> sink,
-            Authority authority) {
-        List<Node> nodes = new ArrayList<>();
-        SortedMap<String, Authority> authorities = new TreeMap<>();
-        for (Node node : dag.nodes()) {
-            if (node instanceof Node.Source it) {
-                nodes.add(new Node.Source(it.name(), it.uri(), NAME, true, new TreeMap<>(source)));
-                authorities.put(it.name(), authority);
-            } else if (node instanceof Node.Sink it) {
-                nodes.add(new Node.Sink(it.name(), it.uri(), NAME, new TreeMap<>(sink)));
-            } else {
-                nodes.add(node);
-            }
-        }
-        authorities.values().remove(Authority.NONE);
-        SortedMap<String, String> labels = new TreeMap<>(dag.labels());
-        // A copy has only values that its original had.
-        labels.put(Dag.PERSONAL_IN_CLEAR, Dag.NO_PERSONAL_IN_CLEAR);
-        labels.put(DagStore.INTERNAL, "erasure");
-        return new Dag(
-                // An older node would ignore the options.
-                Math.max(dag.format(), Dag.PROGRAMS),
-                dag.scenario(),
-                dag.herd(),
-                labels,
-                contracts,
-                nodes,
-                dag.edges(),
-                dag.requirements(),
-                dag.sources(),
-                dag.policy(),
-                authorities);
-    }
-
-    private static RunReport run(
-            AdHocPipeline pipeline, Path folder, String from, String to, UnaryOperator<Dag> edit)
-            throws IOException {
-        Files.writeString(folder.resolve("Look.java"), JAVA);
-        Files.writeString(
-                folder.resolve("erase.dsl"),
-                "@contract(\"Look.java\")\nFeature: Look\n\nScenario: Look\n  %s\n  %s\n"
-                        .formatted(
-                                ScenarioTags.dataset(
-                                        "source", from, Map.of("contract", List.of(NAME))),
-                                ScenarioTags.dataset("sink", to, Map.of())));
-        DagCompiler compiler = pipeline.context.compiler();
-        DagCompiler.Compiled plain =
-                compiler.compile(
-                                new DagCompiler.Request(
-                                        "erase.dsl", "", List.of(), pipeline.herd, folder))
-                        .orThrow();
-        Path jar = Files.write(folder.resolve("erase.jar"), plain.jar());
-        DagArchive compiled = new DagArchive(plain.dag(), plain.digest(), jar);
-        Files.write(jar, compiler.rewrite(compiled, edit.apply(plain.dag())));
-        DagArchive archive = compiler.open(jar.toString(), jar).orThrow();
-        pipeline.record(archive);
-        try {
-            RunReport report =
-                    pipeline.context.runInternal(
-                            new RunRequest(
-                                    archive, Map.of(), Map.of(), null, true, false, null, folder),
-                            null);
-            if (!report.status().equals(RunStatus.COMPLETED.text())) {
-                throw new RuninkException(report.problems());
-            }
-            return report;
-        } finally {
-            // The pipeline must not be run again without an approval.
-            pipeline.context.deleteFile(
-                    new DagStore(pipeline.context.kernel().home()).jar(archive.digest()));
-        }
     }
 }

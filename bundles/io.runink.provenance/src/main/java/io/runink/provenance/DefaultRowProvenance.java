@@ -36,8 +36,7 @@ public final class DefaultRowProvenance implements RowProvenance {
     public RowExplanation explainRow(Caller caller, OutputRowQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         RunRecord run = new PastRuns(context).require(query.id());
-        return new RowExplainer(context)
-                .explain(new OutputRow(context, run, query.output(), query.row()).address());
+        return new OutputRow(context, run, query.output(), query.row()).explain();
     }
 
     @Override

@@ -295,7 +295,7 @@ final class RunFiles implements RunHistory {
                                 report.rows(),
                                 List.of(),
                                 List.of(),
-                                null,
+                                report.dlq(),
                                 report.millis(),
                                 report.problems().stream().limit(1).toList()),
                 run.origin());

@@ -259,8 +259,8 @@ final class PartTask {
         boolean brought = reads;
         for (Edge edge : dag.edges()) {
             boolean comes = nodes.contains(edge.to()) && !nodes.contains(edge.from());
-            if (comes && edge.kind() != Edge.Kind.REJECTIONS) {
-                boolean own = !brought && edge.to().equals(source.source());
+            boolean own = !brought && edge.to().equals(source.source());
+            if (comes && (own || edge.kind() != Edge.Kind.REJECTIONS)) {
                 // Rows of other sources are processed by other parts.
                 FileGrant rows =
                         own
@@ -290,7 +290,7 @@ final class PartTask {
                     dag.edges().stream()
                             .filter(it -> it.kind() != Edge.Kind.REJECTIONS)
                             .anyMatch(it -> it.to().equals(node) && reached.contains(it.from()));
-            if (comes) {
+            if (comes || dag.node(node) instanceof Node.Dlq) {
                 reached.add(node);
             }
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.runink.connector.iceberg.CatalogServer;
 import io.runink.connector.s3.ObjectStore;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -136,7 +136,7 @@ final class LakePipelines implements AutoCloseable {
 
                 Scenario: load
                 %s
-                @dlq("json://rejected.json")
+                @dlq("s3://{lake}/rejected/", mode="append")
                 """
                         .formatted(tags));
     }
@@ -170,15 +170,21 @@ final class LakePipelines implements AutoCloseable {
         return published(table, run(more));
     }
 
-    Published published(String table, JsonNode report) throws IOException {
-        String rejected =
-                Files.readString(runi.folder().resolve("rejected.json"))
-                        .replace(report.path("run").asText(), "RUN");
+    Published published(String table, JsonNode report) {
+        String run = report.path("run").asText();
+        String rejected = rejected(run).replace(run, "RUN");
         return new Published(
                 report.path("rows"),
                 report.path("balance"),
                 rows(table),
                 rejected.lines().sorted().toList());
+    }
+
+    /** Reads the rejected rows of a run from the bucket. */
+    String rejected(String run) {
+        return store.keys(prefix + "/rejected/" + run).stream()
+                .map(it -> new String(store.get(it), StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
     }
 
     /** Reads a table with DuckDB. */

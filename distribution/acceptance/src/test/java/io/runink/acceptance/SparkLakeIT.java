@@ -176,11 +176,14 @@ final class SparkLakeIT {
             lake.runi.run("server", "start").exits(0);
         }
 
-        String status = awaitRun().path("status").asText();
+        JsonNode run = awaitRun();
+        String status = run.path("status").asText();
         System.out.printf(
                 "seed %d: %s %s after %d files: %s%n", seed, victim, target, files, status);
         assertThat(lake.rows(table))
                 .isEqualTo(status.equals("completed") ? expected.rows() : List.of());
+        assertThat(lake.rejected(run.path("run").asText()).lines())
+                .hasSize(status.equals("completed") ? expected.rejected().size() : 0);
         if (victim == Victim.EXECUTOR) {
             result.exits(0);
         }

@@ -49,6 +49,7 @@ final class TrustedEngineIT {
     @AfterEach
     void nothingRemainsStaged() {
         assertThat(lake.staged()).isEmpty();
+        assertThat(lake.store.uploads(lake.prefix + "/rejected/")).isEmpty();
     }
 
     @AfterAll
@@ -69,9 +70,21 @@ final class TrustedEngineIT {
         assertThat(lake.dataFiles(table)).hasSize(4);
         assertThat(runi.run("explain", "--scenario", "shop.dsl", ON, "--json").exits(0).out())
                 .contains("can read these secrets: lake, mask")
-                .doesNotContain("this node copies", "'out' runs locally");
-        assertThat(runi.run("why", "rejected.json:1").exits(0).out()).contains("amount");
+                .doesNotContain("this node copies", "runs locally");
         String run = report.path("run").asText();
+        Path copy = runi.home().resolve("quarantine/" + run + ".jsonl");
+        assertThat(runi.run("quarantine", "list", "--json").exits(0).out()).contains(run);
+        assertThat(copy).doesNotExist();
+        assertThat(runi.run("why", run, "--output=dlq", "--row=1").exits(0).out())
+                .contains("amount");
+        assertThat(copy).hasContent(lake.rejected(run));
+        assertThat(
+                        runi.run("why", run, "--output=out", "--row=2", "--json")
+                                .exits(0)
+                                .json()
+                                .at("/from/line")
+                                .asInt())
+                .isEqualTo(4);
         runi.run("runs", "receipt", run, "--out", "receipt.json").exits(0);
         assertThat(runi.run("runs", "receipt", run, "--verify", "receipt.json").exits(0).out())
                 .contains("not outputs in external systems");

@@ -2,6 +2,7 @@ package io.runink.api.dag;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -134,6 +135,16 @@ public sealed interface Node {
         /** Creates a dead-letter queue that each run replaces. */
         public Dlq(String name, @Nullable String uri) {
             this(name, uri, new TreeMap<>());
+        }
+
+        /** Returns the options for its connector. A queue in a bucket is always in JSON Lines. */
+        public Map<String, List<String>> connectorOptions() {
+            if (uri == null || RemoteUri.parse(uri).isEmpty()) {
+                return Map.of();
+            }
+            Map<String, List<String>> all = new TreeMap<>(options);
+            all.put("format", List.of("json"));
+            return all;
         }
 
         @Override

@@ -29,8 +29,9 @@ public record TaskAccess(
      * A sink whose writer on the node has started a load.
      *
      * @param load the connector's description of that load
+     * @param files for a dead-letter queue, the file names of each source that has several
      */
-    public record SharedSink(String uri, String load) {}
+    public record SharedSink(String uri, String load, Map<String, List<String>> files) {}
 
     /** Returns whether the node copies a source's files, so that tasks need none of its secrets. */
     public static boolean copied(Engine engine, String uri) {

@@ -20,6 +20,13 @@ public record ErasureWork(String secret, List<Table> tables) {
     public static final String LINES = "erasure-lines";
 
     /**
+     * The source option that copies the files of a dead-letter queue in a bucket. If it has values,
+     * it edits them instead: each is the SHA-256 digest of a line, a space, and the line's
+     * replacement. No scenario can set it.
+     */
+    public static final String QUEUE = "queue-edits";
+
+    /**
      * A table.
      *
      * @param options the options of the source or sink

@@ -19,6 +19,7 @@ final class FileWriter implements ParallelWriter {
     private final SinkContext context;
     private SinkFile file;
     private boolean joined;
+    private boolean shared;
     private List<String> adopted = List.of();
     private @Nullable Open open;
 
@@ -72,6 +73,7 @@ final class FileWriter implements ParallelWriter {
 
     @Override
     public void adopt(List<String> parts) {
+        shared = true;
         adopted = parts.stream().filter(it -> !it.isEmpty()).toList();
     }
 
@@ -89,6 +91,9 @@ final class FileWriter implements ParallelWriter {
             packed.finish();
         }
         String prepared = now.staged().prepare();
+        if (shared) {
+            return ManifestCommitter.NO_PARTS + prepared;
+        }
         return joined ? ManifestCommitter.entry(file, prepared) : prepared;
     }
 

@@ -28,6 +28,9 @@ import java.util.stream.Gatherers;
 record ManifestCommitter(Storage storage, SinkFile file, SinkCommitter single, boolean partitioned)
         implements SinkCommitter {
 
+    /** Marks the state of the empty file that is committed if no valid attempt had rows. */
+    static final String NO_PARTS = "runink-no-parts ";
+
     private static final String PREFIX = "runink-manifest ";
     private static final String PARTITIONS = "([^/=\\s]+=[^/\\s]*/)*";
 
@@ -62,6 +65,11 @@ record ManifestCommitter(Storage storage, SinkFile file, SinkCommitter single, b
 
     @Override
     public void commit(String prepared, long token) throws IOException {
+        if (prepared.startsWith(NO_PARTS)) {
+            single.commit(prepared.substring(NO_PARTS.length()), token);
+            single.abort();
+            return;
+        }
         if (!prepared.startsWith(PREFIX)) {
             single.commit(prepared, token);
             return;

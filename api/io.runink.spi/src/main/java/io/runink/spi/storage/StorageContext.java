@@ -30,7 +30,8 @@ public record StorageContext(
         options = Map.copyOf(options);
     }
 
-    static StorageContext of(SourceContext source) {
+    /** Returns the resources of a source. */
+    public static StorageContext of(SourceContext source) {
         return new StorageContext(
                 address(source.uri()),
                 source.configuration(),

@@ -144,7 +144,7 @@ final class DatasetGrants {
     /** Reopens the rows that a sink staged for an external system, to finish its commit. */
     void reopen(SlicePlan slice, Node node, int place) {
         String uri = assignment.uris().getOrDefault(node.name(), "");
-        if (node instanceof Node.Sink && RemoteUri.parse(uri).isPresent()) {
+        if (!(node instanceof Node.Source) && RemoteUri.parse(uri).isPresent()) {
             rows.open(assignment.stagingName(), place)
                     .ifPresent(it -> granted.add(slice, it, output(node, uri)));
         }

@@ -200,7 +200,7 @@ final class RunProcesses implements AutoCloseable {
                 .filter(RunningSlice::worked)
                 .flatMap(it -> it.plan().nodes().stream())
                 .anyMatch(node ->
-                        archive.dag().node(node) instanceof Node.Sink
+                        !(archive.dag().node(node) instanceof Node.Source)
                                 && RemoteUri.parse(assignment.uris().getOrDefault(node, ""))
                                         .isPresent());
     }

@@ -17,6 +17,7 @@ import io.runink.api.secret.SecretProvider;
 import io.runink.compile.contract.Contracts;
 import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
+import io.runink.compile.graph.FlowGraph;
 import io.runink.compile.lowering.LoweredNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +55,12 @@ public final class Authorities {
     }
 
     /** Returns the authorities by node name, omitting nodes that require none. */
-    public SortedMap<String, Authority> of(List<LoweredNode> nodes) {
+    public SortedMap<String, Authority> of(List<LoweredNode> nodes, Optional<Tag> dlq) {
         SortedMap<String, Authority> found = new TreeMap<>();
+        dlq.flatMap(Tag::text)
+                .flatMap(it -> address(it, "sink"))
+                .ifPresent(it ->
+                        found.put(FlowGraph.DLQ, new Authority(List.of(), List.of(it), null)));
         for (LoweredNode placed : nodes) {
             Tag tag = placed.vertex().tag();
             Optional<Program> program = Program.of(placed.node());

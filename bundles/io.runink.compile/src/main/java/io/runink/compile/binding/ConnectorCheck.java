@@ -153,19 +153,22 @@ public final class ConnectorCheck {
                                         0,
                                         text.substring(text.indexOf('}') + 1)))
                         .or(() -> connector.remote(text, FormatOptions.of(tag)));
-        if (address.isEmpty()) {
+        if (address.isEmpty() && !tag.name().equals("dlq")) {
             noAddress(text, connector, place);
-        } else if (tag.name().equals("dlq")) {
+        } else if (tag.name().equals("dlq") && !bucketQueue(tag, text)) {
             problems.add(
                     CompileError.URI,
                     place,
-                    "the dead-letter queue is '" + text + "', expected a file",
-                    "use a URI such as \"json://out/rejected.json\"");
-        } else if (tag.name().equals("sink")) {
+                    "the dead-letter queue is '"
+                            + text
+                            + "', expected a file, or a directory of an S3 connection",
+                    "use @dlq(\"json://out/rejected.json\") or"
+                            + " @dlq(\"s3://{lake}/rejected/\", mode=\"append\")");
+        } else if (!tag.name().equals("source")) {
             if (connector.storage("sink")) {
                 FormatOptions.checkStoredFolder(tag, text, place, problems);
             }
-            Location other = remoteSinks.putIfAbsent(address.get(), place);
+            Location other = remoteSinks.putIfAbsent(address.orElseThrow(), place);
             if (other != null) {
                 problems.add(
                         CompileError.SAME_DATASET,
@@ -174,6 +177,13 @@ public final class ConnectorCheck {
                         "write to another dataset");
             }
         }
+    }
+
+    /** A connection is required, because its login is needed to read the rows after the run. */
+    private static boolean bucketQueue(Tag tag, String uri) {
+        return uri.startsWith("s3://")
+                && DatasetUri.connection(uri).isPresent()
+                && FormatOptions.addsFile(tag);
     }
 
     private void noAddress(String text, ConnectorDescriptor connector, Location place) {
@@ -217,7 +227,7 @@ public final class ConnectorCheck {
             FormatOptions.check(
                     tag,
                     connector.get(),
-                    connector.get().storage(direction)
+                    connector.get().storage(direction) && !tag.name().equals("dlq")
                             ? formatOptions(tag, direction, place)
                             : List.of(),
                     problems);

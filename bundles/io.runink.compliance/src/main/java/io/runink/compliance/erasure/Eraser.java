@@ -110,7 +110,8 @@ final class Eraser {
                 rows = find();
                 positions.addAll(rows.positions());
             }
-            new RejectedRows(context, search, positions).run(erasure.herd()).forEach(this::deleted);
+            RejectedRows rejected = new RejectedRows(context, search, positions);
+            rejected.run(erasure.herd(), unchanged).forEach(this::deleted);
             goldens(words, search);
             texts(words);
             profiles();

@@ -56,9 +56,9 @@ record RejectedRows(
 
     private static final String ENDING = ".jsonl";
 
-    /** Erases the rows in the queues of a herd. */
-    List<Erasure.Deleted> run(String herd) throws IOException {
-        List<Erasure.Deleted> deleted = new ArrayList<>();
+    /** Erases the rows in the queues of a herd, and adds the buckets that fail to a list. */
+    List<Erasure.Deleted> run(String herd, List<Erasure.Left> failed) throws IOException {
+        List<Erasure.Deleted> deleted = new BucketRows(this, herd).erase(failed);
         Path folder = context.kernel().home().resolve("quarantine");
         PastRuns runs = new PastRuns(context);
         for (String id : ErasureResponder.runs(folder)) {
@@ -172,7 +172,7 @@ record RejectedRows(
     }
 
     /** The runs of a herd, or of all herds that the caller may read if it is empty. */
-    private record HerdRuns(ServiceContext context, String herd, Map<String, RunRecord> records)
+    record HerdRuns(ServiceContext context, String herd, Map<String, RunRecord> records)
             implements ClusterSearch.LocalRuns {
 
         /** Not limited by policies, which would make the run of another herd look unrecorded. */
@@ -210,7 +210,7 @@ record RejectedRows(
         }
     }
 
-    private HerdRuns runs(String herd) {
+    HerdRuns runs(String herd) {
         return new HerdRuns(context, herd, new HashMap<>(context.need(Barn.class).image().runs()));
     }
 
@@ -269,6 +269,7 @@ record RejectedRows(
             }
         }
         ErasureResponder.runs(folder).forEach(it -> queues.put(it, folder.resolve(it + ENDING)));
+        new BucketRows(this, herd).find(locations, unsearched);
         HerdRuns runs = runs(herd);
         for (Map.Entry<String, Path> queue : queues.entrySet()) {
             RunRecord run = runs.find(queue.getKey());
@@ -282,8 +283,7 @@ record RejectedRows(
     }
 
     /** Returns the reason why the queue may have more rows of the person, if there is one. */
-    private Optional<String> find(RunRecord run, Path file, SubjectLocations locations)
-            throws IOException {
+    Optional<String> find(RunRecord run, Path file, SubjectLocations locations) throws IOException {
         Dag dag = PipelineRun.storedDag(context, run);
         Predicate<JsonRow> wanted = wanted(run, dag);
         Function<JsonRow, Set<String>> keys = keys(dag);
@@ -323,7 +323,7 @@ record RejectedRows(
     }
 
     /** Matches the person's rows by their key, or by their position in the input. */
-    private Predicate<JsonRow> wanted(RunRecord run, @Nullable Dag dag) throws IOException {
+    Predicate<JsonRow> wanted(RunRecord run, @Nullable Dag dag) throws IOException {
         List<InputFile> inputs =
                 RowIndex.read(context.kernel().home(), run.run())
                         .map(RowIndex::inputs)

@@ -1,6 +1,7 @@
 package io.runink.compliance.file;
 
 import io.runink.json.Json;
+import io.runink.support.Sha256;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -118,6 +119,24 @@ public final class RowRedactor {
                 && row.member(RULES).json().value() instanceof List<?> rules
                 && rules.stream()
                         .noneMatch(it -> it instanceof Map<?, ?> rule && rule.containsKey(FOUND));
+    }
+
+    /** Returns the blanked form of each matching row, by the SHA-256 digest of its line. */
+    public static Map<String, String> edits(Path file, Predicate<JsonRow> wanted)
+            throws IOException {
+        Map<String, String> edits = new LinkedHashMap<>();
+        try (BufferedReader lines = Files.newBufferedReader(file)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                JsonRow row = row(line);
+                if (!isBlank(row) && wanted.test(row)) {
+                    edits.put(Sha256.hex(line.getBytes(StandardCharsets.UTF_8)), blank(line));
+                }
+            }
+        } catch (CharacterCodingException | IllegalArgumentException e) {
+            // A search reports such a file, so the erasure lists it as remaining.
+            return Map.of();
+        }
+        return edits;
     }
 
     private static JsonRow row(String line) {

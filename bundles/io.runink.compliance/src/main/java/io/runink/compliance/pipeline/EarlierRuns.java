@@ -17,6 +17,7 @@ import io.runink.api.table.Tables;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunPurpose;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,12 +180,12 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                 || !PipelineRun.personal(contract).isEmpty();
     }
 
-    /** Reports queues in other formats or in external systems, which are not read. */
+    /** Reports queues in other formats, which are not read. */
     private static void rejected(
             ServiceContext context, PipelineRun by, Map<String, String> unsearched) {
         RunReport report = by.run().report();
         RunReport.DlqFigures queue = report == null ? null : report.dlq();
-        if (queue != null && queue.rows() > 0) {
+        if (queue != null && queue.rows() > 0 && BucketQueues.directory(by.run()).isEmpty()) {
             by.dag()
                     .nodes(Node.Dlq.class)
                     .filter(it -> it.uri() != null)

@@ -120,7 +120,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     }
 
     /** Returns the URI for all partitions and all values of parameters. */
-    String everyUri(ServiceContext context, Node node) {
+    public String everyUri(ServiceContext context, Node node) {
         Bindings bindings = Bindings.of(run);
         if (bindings.parameters().isEmpty()) {
             return uris(node);

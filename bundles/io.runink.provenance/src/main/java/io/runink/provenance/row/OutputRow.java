@@ -5,8 +5,10 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.provenance.RowProvenance.RowExplanation;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,13 +29,13 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
     private static final String REJECTED = "dlq";
 
     /**
-     * A file that a run wrote.
+     * An output of a run.
      *
      * @param sha256 empty for a dead-letter queue, whose lines identify their run
      */
     private record Written(String name, String uri, String sha256, long rows) {
 
-        /** Returns all files of a run, sinks first. */
+        /** Returns all outputs of a run, sinks first. */
         static List<Written> of(RunRecord run) {
             List<Written> all = new ArrayList<>();
             RunReport report = run.report();
@@ -46,7 +48,7 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                     all.add(new Written(REJECTED, queue.uri(), "", queue.rows()));
                 }
             }
-            all.removeIf(it -> !it.uri().startsWith("file:"));
+            all.removeIf(it -> it.uri().isEmpty());
             return all;
         }
 
@@ -56,12 +58,12 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
     }
 
     /**
-     * Returns the file and line of the row.
+     * Explains the row.
      *
      * @throws io.runink.api.error.RuninkException if the run wrote no such row, or a later run has
      *     written the same file
      */
-    public RowLocation address() {
+    public RowExplanation explain() {
         List<Written> files = Written.of(run);
         Written written =
                 files.stream()
@@ -74,6 +76,11 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                             .formatted(row, written.name(), run.run(), written.rows()),
                     "specify a row in that range; numbers start at 1");
         }
+        RowExplainer explainer = new RowExplainer(context);
+        if (!written.uri().startsWith("file:")) {
+            new PastRuns(context).bring(run);
+            return explainer.external(run, written.name(), written.uri(), row);
+        }
         context.runs().list().stream()
                 .filter(it -> Written.of(it).stream().anyMatch(written::same))
                 .findFirst()
@@ -82,12 +89,12 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                     throw overtaken(written, it);
                 });
         Path file = Path.of(URI.create(written.uri()));
-        return RowLocation.of(context.workspace(), file, line(written, file));
+        return explainer.explain(RowLocation.of(context.workspace(), file, line(written, file)));
     }
 
     private RuntimeException unknown(List<Written> files) {
         return ServiceError.WRONG_USAGE.exception(
-                "run '%s' wrote no file named '%s', expected one of %s"
+                "run '%s' wrote no output named '%s', expected one of %s"
                         .formatted(
                                 run.run(),
                                 output,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The run that wrote a file.
  *
  * @param node the sink; empty for a dead-letter queue
- * @param file null for a dead-letter queue
+ * @param file null for a dead-letter queue or an external output
  */
 public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file) {
 

@@ -1,6 +1,7 @@
 package io.runink.provenance.row;
 
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowOrigin;
@@ -12,6 +13,7 @@ import io.runink.service.DataValue;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.RowProvenance.RowExplanation;
 import io.runink.service.provenance.RowProvenance.RowRoute;
 import io.runink.service.provenance.RowProvenance.SourceRow;
@@ -20,6 +22,7 @@ import io.runink.service.quarantine.DeadLetter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +37,34 @@ public record RowExplainer(ServiceContext context) {
             OutputFile file = writer.file();
             return file == null
                     ? rejected(row, writer.run(), dag)
-                    : written(row, writer, file, dag);
+                    : written(
+                            row,
+                            writer,
+                            number(
+                                    row,
+                                    OutputFormat.of(dag, writer.run(), writer.node()),
+                                    file.rows()),
+                            dag);
         } catch (IOException e) {
             throw AtomicFile.unreadable(row.shown(), e);
+        }
+    }
+
+    /** Explains a row in an external system by its number, from 1, in the order of writing. */
+    RowExplanation external(RunRecord run, String output, String uri, long number) {
+        Dag dag = pipeline(run);
+        try {
+            if (dag.node(output) instanceof Node.Dlq) {
+                Path copy = context.need(BucketQueues.class).retain(context.caller(), run);
+                return rejected(new RowLocation(copy, uri, number), run, dag);
+            }
+            return written(
+                    new RowLocation(DatasetUri.DISCARD, uri, number),
+                    new ProducingRun(run, output, null),
+                    number - 1,
+                    dag);
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(uri, e);
         }
     }
 
@@ -46,13 +74,13 @@ public record RowExplainer(ServiceContext context) {
         return Bindings.of(run).partitioned("").effective(dag);
     }
 
-    private RowExplanation written(RowLocation row, ProducingRun writer, OutputFile file, Dag dag)
+    private RowExplanation written(RowLocation row, ProducingRun writer, long number, Dag dag)
             throws IOException {
-        long number = number(row, OutputFormat.of(dag, writer.run(), writer.node()), file.rows());
+        OutputFile file = writer.file();
         RowIndex index = index(writer.run(), row);
         int sink = dag.nodes().indexOf(dag.node(writer.node()));
         long inAll =
-                file.part() == 0
+                file == null || file.part() == 0
                         ? number
                         : index.row(sink, new RowPart(file.part(), number)).orElse(Long.MAX_VALUE);
         RowOrigin origin =

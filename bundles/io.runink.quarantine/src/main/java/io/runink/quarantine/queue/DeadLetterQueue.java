@@ -6,6 +6,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.WrittenRows;
 import io.runink.service.quarantine.DeadLetter;
 import java.io.BufferedReader;
@@ -35,11 +36,15 @@ public record DeadLetterQueue(String run, Path file) {
     }
 
     /**
-     * Returns the queue of a run.
+     * Returns the queue of a run, after downloading it if it is in a bucket.
      *
-     * @throws io.runink.api.error.RuninkException if it is not in a file
+     * @throws io.runink.api.error.RuninkException if it is not available
      */
     public static DeadLetterQueue of(ServiceContext context, RunRecord run) {
+        if (BucketQueues.directory(run).isPresent()) {
+            return new DeadLetterQueue(
+                    run.run(), context.need(BucketQueues.class).retain(context.caller(), run));
+        }
         String cause =
                 run.status() == RunStatus.FAILED || run.status() == RunStatus.CANCELLED
                         ? "' did not complete, so it stored no rejected rows"

@@ -7,6 +7,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.QuarantineGroup;
 import io.runink.service.quarantine.QuarantineService.QuarantineSummary;
 import io.runink.service.quarantine.QuarantineService.RowGrouping;
@@ -67,6 +68,15 @@ public final class QuarantineCounter {
         Instant from = query.since().isEmpty() ? Instant.MIN : startOf(query.since());
         Map<String, RunRecord> all = new TreeMap<>();
         context.runs().list().forEach(it -> all.put(it.run(), it));
+        // The home has no file for a queue in a bucket, so only the history can list it.
+        if (context.barn().image().herds().values().stream()
+                .flatMap(it -> it.connections().values().stream())
+                .anyMatch(it -> it.scheme().equals("s3"))) {
+            new PastRuns(context)
+                    .since(query.since().isEmpty() ? Instant.EPOCH : from).stream()
+                            .filter(it -> BucketQueues.directory(it).isPresent())
+                            .forEach(it -> all.putIfAbsent(it.run(), it));
+        }
         for (String stored : stored()) {
             if (!all.containsKey(stored)) {
                 new PastRuns(context).find(stored).ifPresent(it -> all.put(stored, it));
@@ -115,17 +125,18 @@ public final class QuarantineCounter {
 
     private void count(RunRecord run) {
         DeadLetterQueue queue = DeadLetterQueue.find(context, run).orElse(null);
-        if (queue == null || !queue.isCurrent()) {
-            // A dry run has no lasting queue. Any other was replaced, or is not in JSON Lines.
-            if (run.publications().size() > 1) {
-                gone.add(new UnavailableQueue(run.run(), queue(run).rows()));
-            }
-            return;
-        }
         RowResolutions resolutions = RejectingRun.of(context, run).resolutions();
-        if (resolutions.none()) {
+        boolean current = queue != null && queue.isCurrent();
+        if (resolutions.none() && (current || BucketQueues.directory(run).isPresent())) {
             // All rows are open, so the counts in the report save reading the queue.
             add(run, RowState.OPEN, queue(run).rows(), queue(run).byRule());
+            return;
+        }
+        if (queue == null || !current) {
+            // A dry run has no lasting queue. Any other was replaced, or is not in JSON Lines.
+            if (run.publications().size() > 1 || BucketQueues.directory(run).isPresent()) {
+                gone.add(new UnavailableQueue(run.run(), queue(run).rows()));
+            }
             return;
         }
         queue.read(

@@ -31,12 +31,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /** The node's side of the sinks that an engine's tasks write: it plans and commits their loads. */
 public final class EngineSinks {
 
-    private final Map<String, ParallelSink> sinks = new LinkedHashMap<>();
+    private final SequencedMap<String, ParallelSink> sinks = new LinkedHashMap<>();
     private final Map<String, TaskAccess.SharedSink> shared = new HashMap<>();
 
     /**
@@ -44,17 +45,34 @@ public final class EngineSinks {
      */
     public void start(SliceContext context, QualityReport report) {
         for (String name : context.claim().slice().nodes()) {
-            if (context.dag().node(name) instanceof Node.Sink node) {
+            Node node = context.dag().node(name);
+            if (node instanceof Node.Sink || node instanceof Node.Dlq) {
                 String uri = context.grants().endpointTo(Endpoint.Role.OUTPUT, name).uri();
                 try {
-                    ParallelSink sink = start(context, node, uri, report);
-                    sinks.put(name, sink);
-                    shared.put(name, new TaskAccess.SharedSink(uri, sink.share()));
+                    if (node instanceof Node.Sink output) {
+                        ParallelSink sink = start(context, output, uri, report);
+                        sinks.put(name, sink);
+                        shared.put(name, new TaskAccess.SharedSink(uri, sink.share(), Map.of()));
+                    } else {
+                        startQueue(context, name, uri);
+                    }
                 } catch (IOException e) {
                     throw Failures.remoteOutput(uri, e);
                 }
             }
         }
+    }
+
+    private void startQueue(SliceContext context, String name, String uri) throws IOException {
+        Provided<Connector> connector = context.plugins().connector(SliceContext.scheme(uri));
+        RemoteSink queue =
+                new RemoteSink(
+                        name,
+                        connector.service(),
+                        context.sink(connector, name, uri, StagingFile.NONE));
+        // It is committed first, so that it is visible whenever the outputs are.
+        sinks.putFirst(name, queue);
+        shared.put(name, new TaskAccess.SharedSink(uri, queue.share(), context.grants().files()));
     }
 
     private static ParallelSink start(

@@ -217,12 +217,16 @@ public final class PipelineBuilder {
     }
 
     private Stage dlq(Node.Dlq node) throws IOException {
-        String uri = node.uri();
+        Sink sink = node.uri() == null ? null : open(node.name());
+        SlicePart part = context.part();
+        if (part != null && sink instanceof ParallelSink parallel) {
+            part.join(node.name(), parallel);
+        }
         return new DlqStage(
                 context.claim().run(),
                 context.dag().nodes().stream().map(Node::name).toList(),
-                context.grants().files(),
-                uri == null ? null : open(node.name()),
+                part == null ? context.grants().files() : part.files(node.name()),
+                sink,
                 outputs.counters(node.name()),
                 context.allocator());
     }

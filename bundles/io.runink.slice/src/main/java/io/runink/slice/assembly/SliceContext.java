@@ -9,6 +9,7 @@ import io.runink.api.plugin.FileFormats;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SourcePart;
 import io.runink.slice.erasure.ErasureSource;
+import io.runink.slice.erasure.QueueSource;
 import io.runink.slice.host.Grants;
 import io.runink.slice.host.NodeSecrets;
 import io.runink.slice.part.CopyConnector;
@@ -28,6 +29,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.StagingFile;
 import io.runink.spi.exchange.Exchange;
 import io.runink.spi.secret.Secrets;
+import io.runink.spi.storage.StorageConnector;
 import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
@@ -118,7 +120,11 @@ public record SliceContext(
             OutputStream output,
             StagingFile staging) {
         Map<String, List<String>> options =
-                dag().node(node) instanceof Node.Sink sink ? sink.options() : Map.of();
+                switch (dag().node(node)) {
+                    case Node.Sink it -> it.options();
+                    case Node.Dlq it -> it.connectorOptions();
+                    case Node.Source _, Node.Step _ -> Map.of();
+                };
         return new SinkContext(
                 claim.staging() + "-" + dag().nodes().indexOf(dag().node(node)),
                 claim.issuer(),
@@ -144,11 +150,7 @@ public record SliceContext(
         return new SourceOpener(
                 node,
                 dag().contract(node.contract()),
-                node.options().containsKey(ErasureWork.TABLES)
-                        ? new Provided<>(
-                                new ErasureSource(connector.service(), claim.run(), allocator),
-                                connector.plugin())
-                        : connector,
+                new Provided<>(reader(node, connector.service()), connector.plugin()),
                 settings(connector),
                 secrets(node.name()),
                 network,
@@ -156,6 +158,17 @@ public record SliceContext(
                 several ? "" : claim.bookmarks().getOrDefault(node.name(), ""),
                 format(connector, uri, node.options()),
                 needed(connector));
+    }
+
+    /** Returns the connector, or its adapter if the platform has generated the source. */
+    private Connector reader(Node.Source node, Connector connector) {
+        if (node.options().containsKey(ErasureWork.QUEUE)
+                && connector instanceof StorageConnector storage) {
+            return new QueueSource(storage);
+        }
+        return node.options().containsKey(ErasureWork.TABLES)
+                ? new ErasureSource(connector, claim.run(), allocator)
+                : connector;
     }
 
     /**

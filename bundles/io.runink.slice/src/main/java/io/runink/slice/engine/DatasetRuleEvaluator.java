@@ -26,7 +26,10 @@ final class DatasetRuleEvaluator {
                 new MemoryBudget(context.claim(), context.plugins(), new GrantedSpill(null, 0));
         RuleBinder binder = new RuleBinder(context.plugins(), memory);
         for (String node : context.claim().slice().nodes()) {
-            Contract contract = PartRounds.enforced(context.claim().dag(), node);
+            Contract contract = PartRounds.enforced(context.claim().dag(), node).orElse(null);
+            if (contract == null) {
+                continue;
+            }
             List<Rule> whole =
                     contract.rules().stream()
                             .filter(it -> it.category() == RuleClass.DATASET)

@@ -34,6 +34,11 @@ final class EngineDag {
         SequencedMap<String, List<String>> stages = new LinkedHashMap<>();
         stages.put(SOURCES, new ArrayList<>());
         for (String name : claim.slice().nodes()) {
+            if (dag.node(name) instanceof Node.Dlq) {
+                // It is the last node, and every stage writes its own rejected rows.
+                stages.values().forEach(it -> it.add(name));
+                continue;
+            }
             String stage =
                     KeyedSteps.contains(dag.node(name))
                             ? name

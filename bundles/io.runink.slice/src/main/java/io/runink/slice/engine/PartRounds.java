@@ -1,6 +1,7 @@
 package io.runink.slice.engine;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Rule;
 import io.runink.api.contract.RuleClass;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -211,20 +213,22 @@ final class PartRounds {
     }
 
     private static boolean keyed(Dag dag, String node) {
-        return enforced(dag, node).rules().stream()
+        return rules(dag, node).stream()
                 .anyMatch(it ->
                         it.category() == RuleClass.KEYED_SET && !it.kind().equals("references"));
     }
 
-    /** Returns the contract that a node enforces, or its contract without rules if not enforced. */
-    static Contract enforced(Dag dag, String name) {
+    /** Returns the rules that a node enforces. */
+    static List<Rule> rules(Dag dag, String name) {
+        return enforced(dag, name).map(Contract::rules).orElse(List.of());
+    }
+
+    /** Returns the contract that a node enforces. */
+    static Optional<Contract> enforced(Dag dag, String name) {
         return switch (dag.node(name)) {
-            case Node.Source it when it.enforced() -> dag.contract(it.contract());
-            case Node.Step it when it.enforced() -> dag.contract(it.output());
-            case Node.Source it -> dag.contract(it.contract()).withRules(List.of());
-            case Node.Step it -> dag.contract(it.output()).withRules(List.of());
-            case Node.Sink it -> dag.contract(it.contract()).withRules(List.of());
-            case Node.Dlq it -> throw new IllegalArgumentException(it.name());
+            case Node.Source it when it.enforced() -> Optional.of(dag.contract(it.contract()));
+            case Node.Step it when it.enforced() -> Optional.of(dag.contract(it.output()));
+            default -> Optional.empty();
         };
     }
 }

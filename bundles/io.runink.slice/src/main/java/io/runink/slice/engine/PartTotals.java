@@ -115,7 +115,7 @@ final class PartTotals {
                                 Collectors.toMap(
                                         it -> List.of(it.node(), it.rule()), RuleFigures::rows));
         for (String node : claim.slice().nodes()) {
-            for (Rule rule : PartRounds.enforced(dag, node).rules()) {
+            for (Rule rule : PartRounds.rules(dag, node)) {
                 long rows = broken.getOrDefault(List.of(node, rule.id()), 0L);
                 RuleBudgets.check(node, rule, rows, seen.getOrDefault(node, 0L), true);
                 RuleBudgets.warning(node, rule, rows).ifPresent(warnings::add);

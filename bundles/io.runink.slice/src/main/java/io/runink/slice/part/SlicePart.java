@@ -75,6 +75,11 @@ public final class SlicePart {
         sink.join(Objects.requireNonNull(sinks.get(node)).load(), attempt);
     }
 
+    /** Returns the names of the input files, for a dead-letter queue. */
+    public Map<String, List<String>> files(String queue) {
+        return Objects.requireNonNull(sinks.get(queue)).files();
+    }
+
     /** Shares with the name matcher whether this or an earlier part has undeclared columns. */
     public void names(SourceNames names) {
         if (behindUndeclared) {
