@@ -9,6 +9,7 @@ import io.runink.api.dag.Placeholders;
 import io.runink.api.dag.Placement;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.engine.Engine;
+import io.runink.api.engine.StagingBucket;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.error.TaskError;
@@ -104,7 +105,9 @@ final class AuthorityPlanner implements Planner {
                                 ? List.of(whole(dag, herd, needs))
                                 : cut(dag, herd, needs);
         if (engine != null) {
-            EngineSplit cut = new EngineSplit(dag, needs, herd.trusts(engine.name()));
+            EngineSplit cut =
+                    new EngineSplit(
+                            dag, needs, herd.trusts(engine.name()), StagingBucket.usedBy(engine));
             cut.problem(engine).ifPresent(problems::add);
             slices = cut.apply(slices, HerdGrants.bound(herd, engine, problems));
         }

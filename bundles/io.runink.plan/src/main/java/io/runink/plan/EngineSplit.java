@@ -62,6 +62,7 @@ final class EngineSplit {
     private final Dag dag;
     private final PluginResolver needs;
     private final boolean trusted;
+    private final boolean bucket;
 
     /** The DAG nodes that run locally, with the reason for each, in topological order. */
     private final SequencedMap<String, String> staying = new LinkedHashMap<>();
@@ -69,7 +70,8 @@ final class EngineSplit {
     /** Maps each DAG node on the engine to the step that determines its partitioning. */
     private final Map<String, String> parts = new HashMap<>();
 
-    EngineSplit(Dag dag, PluginResolver needs, boolean trusted) {
+    EngineSplit(Dag dag, PluginResolver needs, boolean trusted, boolean bucket) {
+        this.bucket = bucket;
         this.trusted = trusted;
         this.dag = dag;
         this.needs = needs;
@@ -174,11 +176,21 @@ final class EngineSplit {
     }
 
     private Optional<String> output(Node.Sink sink) {
-        String scheme = RemoteUri.parse(sink.uri()).map(RemoteUri::scheme).orElse("");
-        boolean directory = scheme.equals("s3") && sink.uri().endsWith("/");
-        return trusted && !needs.foreign(sink) && (directory || scheme.equals("iceberg"))
+        String scheme = PluginResolver.scheme(sink.uri());
+        boolean directory = sink.appends() && sink.uri().endsWith("/");
+        boolean parallel =
+                switch (scheme) {
+                    case "iceberg" -> true;
+                    case "s3" -> directory;
+                    case "csv", "json", "parquet" ->
+                            directory && !bucket && !sink.options().containsKey("partition");
+                    default -> false;
+                };
+        return trusted && parallel && !needs.foreign(sink)
                 ? Optional.empty()
-                : Optional.of("tasks write only Iceberg tables and S3 directories");
+                : Optional.of(
+                        "tasks write only Iceberg tables, S3 directories and, with a staging"
+                                + " directory, local directories without 'partition'");
     }
 
     private static boolean lockable(Node node) {

@@ -198,12 +198,12 @@ public final class DefaultBucketQueues implements BucketQueues {
         Herd herd = context.need(Barn.class).image().herds().get(run.herd());
         Map<String, Connection> used = Bindings.of(run).connections();
         Map<String, Connection> current = herd == null ? Map.of() : herd.connections();
-return current.entrySet().stream()
+        return current.entrySet().stream()
                 .filter(it -> it.getValue().contains(uri))
                 .max(
                         Comparator.comparing((Map.Entry<String, Connection> it) ->
                                         used.containsKey(it.getKey()))
-                                .thenComparing(it -> it.getValue().address().length()))
+                                .thenComparingInt(it -> it.getValue().address().length()))
                 .map(it ->
                         "s3://{"
                                 + it.getKey()

@@ -138,6 +138,7 @@ final class PartTask {
             keys.answer(work.keys().stream().filter(it -> it.part() == part).toList());
             run.run();
             prepared = run.prepare();
+            run.leave();
         } catch (RuninkException e) {
             run.abort();
             return failed(e, run.broken(), slice);
@@ -210,7 +211,7 @@ final class PartTask {
             edges.put(Wire.lineOf(known, place, onEngine::contains), file.toString());
         }
         bring(nodes, reads, allocator);
-        grantSinks();
+        grantSinks(nodes);
         return new Claim(
                 all.run(),
                 all.herd(),
@@ -231,16 +232,18 @@ final class PartTask {
                 all.staging());
     }
 
-    private void grantSinks() {
+    private void grantSinks(Set<String> nodes) {
         grant(FileGrant.of(() -> origins), Endpoint.Role.ORIGINS, "", "", "", 0);
         for (var sink : message.access().sinks().entrySet()) {
-            grant(
-                    FileGrant.scratchSpace(),
-                    Endpoint.Role.OUTPUT,
-                    "",
-                    sink.getKey(),
-                    sink.getValue().uri(),
-                    0);
+            String uri = sink.getValue().uri();
+            Grant output = FileGrant.scratchSpace();
+            if (RemoteUri.parse(uri).isEmpty() && nodes.contains(sink.getKey())) {
+                int index = dag.nodes().indexOf(dag.node(sink.getKey()));
+                Path file = file("output-" + index);
+                output = FileGrant.writing(files.staging(), file);
+                edges.put(PartAnswer.output(index), file.toString());
+            }
+            grant(output, Endpoint.Role.OUTPUT, "", sink.getKey(), uri, 0);
         }
     }
 

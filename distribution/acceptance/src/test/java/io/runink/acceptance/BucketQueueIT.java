@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,9 @@ final class BucketQueueIT {
                 """);
         runi.write("sites.csv", "site\n1\n");
         runi.write("in/a.csv", "member,minutes,site\nm-1001,5,1\nm-1002,-6,1\n");
-        runi.write("in/b.csv", "member,minutes,site\nmü-1003,-7,1\nm-1002,8,2\n");
+        runi.write(
+                "in/b.csv",
+                "member,minutes,site\nmü-1003,-7,1\nm-1002,8,2\nm-1002,3,1\nm-1004,4,1\n");
         lake.scenario(
                 """
                 @source("csv://sites.csv", contract="Site", name="sites")
@@ -51,8 +54,17 @@ final class BucketQueueIT {
     }
 
     @Test
-    void anErasureBlanksTheRowsInTheBucketAndNoReplayRestoresThem() throws IOException {
+    void anErasureCoversTheFilesOfTasksAndNoReplayRestoresTheRows() throws IOException {
+        Path staging = Files.createDirectory(temporary.resolve("staging"));
+        runi.run("engine", "add", "big", "local:2", "--staging=" + staging).exits(0);
         String run = lake.run("--on=big").path("run").asText();
+        Path second = runi.folder().resolve("out/" + run + "-0002.csv");
+        assertThat(second).hasContent("member,minutes,site\nm-1002,3,1\nm-1004,4,1\n");
+        assertThat(staging).isDirectoryNotContaining("glob:**/" + run + "*");
+        assertThat(runi.run("why", second + ":3").exits(0).out()).contains("in/b.csv:5");
+        runi.run("runs", "receipt", run, "--out", "receipt.json").exits(0);
+        assertThat(runi.run("runs", "receipt", run, "--verify", "receipt.json").exits(0).out())
+                .contains("-0002.csv");
         assertThat(lake.rejected(run))
                 .hasLineCount(3)
                 .contains("\"file\":\"b.csv\"", "site.references");
@@ -74,6 +86,7 @@ final class BucketQueueIT {
                 .contains(other)
                 .doesNotContain("m-1002");
         assertThat(certificate.path("left").toString()).contains("a.csv").doesNotContain("s3:");
+        assertThat(second).hasContent("member,minutes,site\nm-1004,4,1\n");
         Path copy = runi.home().resolve("quarantine/" + run + ".jsonl");
         assertThat(copy).hasContent(lake.rejected(run));
 
@@ -107,12 +120,13 @@ final class BucketQueueIT {
     @Tag("long")
     void trialRunsAndOverridesLeaveTheBucketUnchanged() {
         String run = lake.run().path("run").asText();
-List<String> before = lake.store.keys(lake.prefix + "/rejected/");
+        List<String> before = lake.store.keys(lake.prefix + "/rejected/");
 
-runi.run("runs", "repeat", run).exits(0);
-runi.run("quarantine", "fix", run, "--rule=site.references", "--set=site = 1").exits(0);
-assertThat(runi.run("why-not", "minutes=-6", "--run", run).exits(0).out()).contains("was rejected");
-lake.run("--output", "dlq=json://rejected.json", "--on=big");
+        runi.run("runs", "repeat", run).exits(0);
+        runi.run("quarantine", "fix", run, "--rule=site.references", "--set=site = 1").exits(0);
+        assertThat(runi.run("why-not", "minutes=-6", "--run", run).exits(0).out())
+                .contains("was rejected");
+        lake.run("--output", "dlq=json://rejected.json", "--on=big");
 
         assertThat(runi.folder().resolve("rejected.json")).content().hasLineCount(3);
         assertThat(

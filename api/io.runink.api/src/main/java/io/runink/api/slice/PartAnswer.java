@@ -40,6 +40,13 @@ public record PartAnswer(
     public static final int ORIGINS = -1;
 
     /**
+     * Returns the key in {@link #edges} of the file for a local sink, given its index in the DAG.
+     */
+    public static int output(int sink) {
+        return ORIGINS - 1 - sink;
+    }
+
+    /**
      * The masking state of malformed rows, whose text is masked once a source has an undeclared
      * column.
      *

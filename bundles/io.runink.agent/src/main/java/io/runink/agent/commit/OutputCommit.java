@@ -4,6 +4,8 @@ import io.runink.agent.depot.RunReplica;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.output.OutputLocks;
 import io.runink.agent.output.StagedFiles;
+import io.runink.agent.output.StagedParts;
+import io.runink.agent.output.TaskFiles;
 import io.runink.agent.output.UnpackedFiles;
 import io.runink.agent.report.Reports;
 import io.runink.agent.slice.SliceStatus;
@@ -15,12 +17,14 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.engine.Engine;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.slice.SliceMessage;
+import io.runink.spi.engine.StagingFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,8 +96,19 @@ public final class OutputCommit {
                 continue;
             }
             String prepared = output.prepared();
+            Engine engine = assignment.plan().sliceOf(node.name()).engine();
             if (prepared != null) {
                 publications.add(new RunRecord.Publication(prepared, target, ""));
+            } else if (engine != null) {
+                Path path = Path.of(target);
+                publications.addAll(
+                        TaskFiles.stage(
+                                Path.of(
+                                        engine.staging(),
+                                        StagingFolder.of(assignment.run(), assignment.token())),
+                                StagedFiles.staged(path, attempt),
+                                path,
+                                assignment.access()));
             } else if (node instanceof Node.Sink sink && sink.options().containsKey("partition")) {
                 Path path = Path.of(target);
                 publications.addAll(
@@ -109,6 +124,7 @@ public final class OutputCommit {
                                 node instanceof Node.Sink ? assignment.access() : ""));
             }
         }
+        StagedParts.discard(assignment);
         return publications;
     }
 

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The unmasked rows that engine tasks wrote for a run. The slice removes them when it exits, but
- * not when it is killed, which happens whenever the run fails or is canceled.
+ * not when it is killed, which happens whenever the run fails or is canceled, nor when they include
+ * {@link TaskFiles}.
  */
 public final class StagedParts {
 
@@ -20,7 +21,7 @@ public final class StagedParts {
 
     private StagedParts() {}
 
-    /** Removes the parts of an assignment whose slices have exited. Idempotent. */
+    /** Removes the parts of an assignment whose slices have prepared or exited. Idempotent. */
     public static void discard(Assignment assignment) {
         String name = StagingFolder.of(assignment.run(), assignment.token());
         for (SlicePlan slice : assignment.plan().slices()) {

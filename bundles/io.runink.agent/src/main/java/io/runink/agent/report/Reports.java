@@ -317,9 +317,7 @@ public final class Reports {
                         outputs.add(
                                 new RunReport.Output(
                                         sink.name(),
-                                        sink.options().containsKey("partition")
-                                                ? inFolders(fileUri(assignment, sink.name()))
-                                                : fileUri(assignment, sink.name()),
+                                        files(assignment, sink),
                                         file.rows(),
                                         file.bytes(),
                                         file.sha256()));
@@ -328,13 +326,16 @@ public final class Reports {
         return outputs;
     }
 
-    /** Returns the pattern that matches the files a run wrote to partition directories. */
-    private static String inFolders(String uri) {
+    /** Returns the URI of an output, which is a pattern if the run wrote several local files. */
+    private static String files(Assignment assignment, Node.Sink sink) {
+        String uri = fileUri(assignment, sink.name());
+        boolean partitioned = sink.options().containsKey("partition");
+        boolean several = partitioned || assignment.plan().sliceOf(sink.name()).engine() != null;
         int name = uri.lastIndexOf('/') + 1;
         int ending = Math.max(uri.lastIndexOf('.'), name);
-        return uri.startsWith("file:") && name < ending
+        return several && uri.startsWith("file:") && name < ending
                 ? uri.substring(0, name)
-                        + "**/"
+                        + (partitioned ? "**/" : "")
                         + uri.substring(name, ending)
                         + "*"
                         + uri.substring(ending)

@@ -28,6 +28,7 @@ final class RunComparison {
 
     private static final String EXTERNAL = "it is in an external system";
 
+    private static final String SEVERAL = "it consists of several files";
     private static final Pattern ORDER_BY = Pattern.compile("(?i)\\border\\s+by\\b");
 
     private RunComparison() {}
@@ -47,7 +48,11 @@ final class RunComparison {
                             .orElse("");
             compared.add(
                     then.isEmpty()
-                            ? new ComparedDataset("output", now.name(), UNKNOWN, EXTERNAL)
+                            ? new ComparedDataset(
+                                    "output",
+                                    now.name(),
+                                    UNKNOWN,
+                                    now.uri().contains("*") ? SEVERAL : EXTERNAL)
                             : new ComparedDataset(
                                     "output",
                                     now.name(),

@@ -77,9 +77,10 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                     "specify a row in that range; numbers start at 1");
         }
         RowExplainer explainer = new RowExplainer(context);
-        if (!written.uri().startsWith("file:")) {
+        boolean several = written.sha256().isEmpty() && !written.name().equals(REJECTED);
+        if (several || !written.uri().startsWith("file:")) {
             new PastRuns(context).bring(run);
-            return explainer.external(run, written.name(), written.uri(), row);
+            return explainer.numbered(run, written.name(), written.uri(), row);
         }
         context.runs().list().stream()
                 .filter(it -> Written.of(it).stream().anyMatch(written::same))

@@ -50,8 +50,8 @@ public record RowExplainer(ServiceContext context) {
         }
     }
 
-    /** Explains a row in an external system by its number, from 1, in the order of writing. */
-    RowExplanation external(RunRecord run, String output, String uri, long number) {
+    /** Explains a row of any output by its number, from 1, in the order of writing. */
+    RowExplanation numbered(RunRecord run, String output, String uri, long number) {
         Dag dag = pipeline(run);
         try {
             if (dag.node(output) instanceof Node.Dlq) {

@@ -3,6 +3,7 @@ package io.runink.slice.assembly;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.engine.TaskAccess;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.api.slice.Endpoint;
@@ -49,7 +50,9 @@ public final class EngineSinks {
             if (node instanceof Node.Sink || node instanceof Node.Dlq) {
                 String uri = context.grants().endpointTo(Endpoint.Role.OUTPUT, name).uri();
                 try {
-                    if (node instanceof Node.Sink output) {
+                    if (RemoteUri.parse(uri).isEmpty()) {
+                        shared.put(name, new TaskAccess.SharedSink(uri, "", Map.of()));
+                    } else if (node instanceof Node.Sink output) {
                         ParallelSink sink = start(context, output, uri, report);
                         sinks.put(name, sink);
                         shared.put(name, new TaskAccess.SharedSink(uri, sink.share(), Map.of()));

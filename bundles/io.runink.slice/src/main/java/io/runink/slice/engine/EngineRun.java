@@ -31,14 +31,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +56,7 @@ public final class EngineRun implements SliceWork {
     private final Set<String> exposed;
     private final byte[] stagingKey = new byte[KEY_BYTES];
     private final EngineSinks sinks = new EngineSinks();
+    private final DirectorySinks directories;
     private Map<String, Changes> changes = Map.of();
     private volatile @Nullable PartTotals sums;
     private volatile @Nullable RunnerProcess runner;
@@ -67,6 +66,7 @@ public final class EngineRun implements SliceWork {
     public EngineRun(SliceContext context) {
         this.context = context;
         this.claim = context.claim();
+        this.directories = new DirectorySinks(context);
         this.engine = Objects.requireNonNull(claim.slice().engine(), "engine is null");
         this.bucket = StagingBucket.usedBy(engine);
         this.folder = RunFiles.directory(engine, claim);
@@ -99,7 +99,10 @@ public final class EngineRun implements SliceWork {
 
     private void clear(RunFiles files) {
         try (files) {
-            files.staging().clear(folder);
+            // Otherwise the agent clears it, after it has moved the output files.
+            if (prepared == null || directories.isEmpty()) {
+                files.staging().clear(folder);
+            }
         } catch (IOException | RuninkException e) {
             // A failed cleanup does not affect the run's outcome.
             Failures.log(
@@ -167,6 +170,7 @@ public final class EngineRun implements SliceWork {
                             process, runtime, written, code.toString(), files, this::access);
             List<SourcePart> parts =
                     SourceParts.of(context, tasks, granted.files(), engine.parts());
+            directories.requireFew(parts.size());
             answers = new EngineStages(tasks, EngineDag.withoutBudgets(claim)).run(parts, sources);
             if (!bucket) {
                 process.publish(written, leaving(answers));
@@ -182,7 +186,8 @@ public final class EngineRun implements SliceWork {
                         sources.bookmarks(),
                         sources.warnings(),
                         report,
-                        sinks);
+                        sinks,
+                        directories.prepare(answers));
         EdgeFiles edges = new EdgeFiles(context, files.staging(), Path.of(written));
         edges.relay(answers);
         edges.relayOrigins(answers);
@@ -205,12 +210,11 @@ public final class EngineRun implements SliceWork {
 
     /** Returns the files with the rows that leave the engine. */
     private List<String> leaving(List<PartAnswer> answers) {
-        List<Integer> edges =
-                new ArrayList<>(EdgeRelay.leaving(claim.dag(), Set.copyOf(claim.slice().nodes())));
-        edges.add(PartAnswer.ORIGINS);
+        List<Integer> edges = EdgeRelay.leaving(claim.dag(), Set.copyOf(claim.slice().nodes()));
         return answers.stream()
-                .flatMap(it ->
-                        edges.stream().flatMap(edge -> Stream.ofNullable(it.edges().get(edge))))
+                .flatMap(it -> it.edges().entrySet().stream())
+                .filter(it -> it.getKey() <= PartAnswer.ORIGINS || edges.contains(it.getKey()))
+                .map(Map.Entry::getValue)
                 .toList();
     }
 

@@ -60,7 +60,7 @@ final class EngineStages {
                                         && part.nodes().stream()
                                                 .anyMatch(node -> node.rejected() > 0))
                         .flatMap(it -> it.edges().entrySet().stream())
-                        .filter(it -> it.getKey() != PartAnswer.ORIGINS)
+                        .filter(it -> it.getKey() > PartAnswer.ORIGINS)
                         .filter(it -> claim.dag().edges().get(it.getKey()).to().equals(queue))
                         .map(Map.Entry::getValue)
                         .toList();

@@ -102,7 +102,8 @@ final class PartTotals {
             Map<String, String> copied,
             List<Problem> listed,
             QualityReport datasets,
-            EngineSinks sinks)
+            EngineSinks sinks,
+            List<Written> local)
             throws IOException {
         List<Problem> warnings =
                 each(Prepared::warnings)
@@ -121,7 +122,8 @@ final class PartTotals {
                 RuleBudgets.warning(node, rule, rows).ifPresent(warnings::add);
             }
         }
-        List<Written> outputs = sinks.prepare(each(Prepared::outputs).toList());
+        List<Written> outputs = new ArrayList<>(local);
+        outputs.addAll(sinks.prepare(each(Prepared::outputs).toList()));
         warnings.addAll(listed);
         warnings.addAll(datasets.warnings());
         SortedMap<String, Long> byRule = new TreeMap<>();

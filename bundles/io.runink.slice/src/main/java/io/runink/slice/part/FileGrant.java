@@ -22,6 +22,7 @@ public final class FileGrant implements Grant {
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final Opener opener;
+    private @Nullable OutputStream written;
     private @Nullable FileChannel opened;
 
     /** Opens the stream or channel of a grant. */
@@ -67,7 +68,9 @@ public final class FileGrant implements Grant {
 
     @Override
     public OutputStream output() throws IOException {
-        return (OutputStream) opener.open();
+        OutputStream output = (OutputStream) opener.open();
+        written = output;
+        return output;
     }
 
     @Override
@@ -98,9 +101,13 @@ public final class FileGrant implements Grant {
         };
     }
 
-    /** Does nothing: a task's files do not outlive the run. */
+    /** Syncs nothing: the node does that for the files that it publishes. */
     @Override
-    public void force() {}
+    public void force() throws IOException {
+        if (written != null) {
+            written.close();
+        }
+    }
 
     @Override
     public void cancel() {}

@@ -277,7 +277,8 @@ final class KeyedPipeline {
                                     Map.of(),
                                     List.of(),
                                     new QualityReport(),
-                                    new EngineSinks()),
+                                    new EngineSinks(),
+                                    List.of()),
                     left);
         }
     }
