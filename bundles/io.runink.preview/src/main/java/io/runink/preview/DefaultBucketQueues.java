@@ -2,6 +2,8 @@ package io.runink.preview;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.ErasureWork;
@@ -13,6 +15,7 @@ import io.runink.posix.Ownership;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
+import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -72,7 +75,10 @@ public final class DefaultBucketQueues implements BucketQueues {
                     "see the violated rules with 'runi runs show " + run.run() + "'");
         }
         try (TemporaryFolder scratch = TemporaryFolder.inHome(home)) {
-            Path copy = copy(context, run, directory + run.run(), scratch.path()).get(run.run());
+            Path copy =
+                    copy(context, run, directory + run.run(), scratch.path())
+                            .byRun()
+                            .get(run.run());
             long found = copy == null ? 0 : lines(copy);
             // Rows are resolved by their numbers, which a missing file would shift.
             if (copy == null || found != rows(run)) {
@@ -115,12 +121,11 @@ public final class DefaultBucketQueues implements BucketQueues {
     @Override
     public Copies download(Caller caller, Download download) {
         try {
-            return new Copies(
-                    copy(
-                            new ServiceContext(services, caller),
-                            download.run(),
-                            download.directories() + ANY_RUN,
-                            download.target()));
+            return copy(
+                    new ServiceContext(services, caller),
+                    download.run(),
+                    download.directories() + ANY_RUN,
+                    download.target());
         } catch (IOException e) {
             throw AtomicFile.unwritable(download.target().toString(), e);
         }
@@ -148,15 +153,21 @@ public final class DefaultBucketQueues implements BucketQueues {
     }
 
     /** Concatenates the files of each run in the order of their names. */
-    private static Map<String, Path> copy(
-            ServiceContext context, RunRecord run, String prefix, Path target) throws IOException {
+    private static Copies copy(ServiceContext context, RunRecord run, String prefix, Path target)
+            throws IOException {
         Map<String, Path> copies = new TreeMap<>();
+        boolean versions = false;
         try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home());
                 BufferedReader rows =
                         Files.newBufferedReader(
                                 run(context, run, prefix, List.of(), scratch.path()))) {
             for (String row = rows.readLine(); row != null; row = rows.readLine()) {
-                Matcher chunk = CHUNK.matcher(AdHocPipeline.row(row).getOrDefault("row", ""));
+                String text = AdHocPipeline.row(row).getOrDefault("row", "");
+                if (text.equals(ErasureWork.VERSIONS)) {
+                    versions = true;
+                    continue;
+                }
+                Matcher chunk = CHUNK.matcher(text);
                 if (!chunk.matches()) {
                     throw new IOException("the slice returned a file that belongs to no run");
                 }
@@ -167,7 +178,7 @@ public final class DefaultBucketQueues implements BucketQueues {
                         StandardOpenOption.APPEND);
             }
         }
-        return copies;
+        return new Copies(copies, versions);
     }
 
     /** Runs a slice on the files whose URIs start with a prefix, and returns its output. */
@@ -193,17 +204,14 @@ public final class DefaultBucketQueues implements BucketQueues {
         return out;
     }
 
-    /** Prefers the run's own connections, unless they have been renamed or moved since. */
+    /** Prefers the queue's own connection, unless it has been renamed or moved since. */
     private static String connected(ServiceContext context, RunRecord run, String uri) {
         Herd herd = context.need(Barn.class).image().herds().get(run.herd());
-        Map<String, Connection> used = Bindings.of(run).connections();
+        String own = connection(context, run);
         Map<String, Connection> current = herd == null ? Map.of() : herd.connections();
         return current.entrySet().stream()
                 .filter(it -> it.getValue().contains(uri))
-                .max(
-                        Comparator.comparing((Map.Entry<String, Connection> it) ->
-                                        used.containsKey(it.getKey()))
-                                .thenComparingInt(it -> it.getValue().address().length()))
+                .max(Comparator.comparing(it -> it.getKey().equals(own)))
                 .map(it ->
                         "s3://{"
                                 + it.getKey()
@@ -216,5 +224,14 @@ public final class DefaultBucketQueues implements BucketQueues {
                                                 run.herd(),
                                                 BucketQueues.directory(run).orElse(uri)),
                                 "add one to the environment file"));
+    }
+
+    /** Returns an empty name if the run's DAG has expired. */
+    private static String connection(ServiceContext context, RunRecord run) {
+        if (Files.notExists(DagStore.fetched(context, run.dagDigest()))) {
+            return "";
+        }
+        Dag dag = Bindings.of(run).effective(DagStore.known(context, run.dagDigest()).dag());
+        return Bindings.connection(dag, dag.nodes(Node.Dlq.class).findFirst().orElseThrow());
     }
 }

@@ -138,4 +138,25 @@ final class BucketQueueIT {
                 .contains("a directory of an S3 connection");
         assertThat(lake.store.keys(lake.prefix + "/rejected/")).isEqualTo(before);
     }
+
+    @Test
+    @Tag("long")
+    void aHeldRunIsPublishedAfterALaterOne() throws IOException {
+        Path contracts = runi.folder().resolve("Shop.java");
+        String plain = Files.readString(contracts);
+        runi.write(
+                "Shop.java",
+                plain.replace(
+                        "record Site",
+                        "@RowCount(min = 9) @OnViolation(of = RowCount.class, value ="
+                                + " io.runink.api.contract.Action.HOLD_PUBLISH) record Site"));
+        String held = runi.run(LakePipelines.command("--on=big")).json().path("run").asText();
+        assertThat(runi.run("quarantine", "show", held).err()).contains("are not published");
+        runi.write("Shop.java", plain);
+        lake.run();
+
+        runi.run("runs", "publish", held).exits(0);
+
+        assertThat(lake.rejected(held)).hasLineCount(3);
+    }
 }

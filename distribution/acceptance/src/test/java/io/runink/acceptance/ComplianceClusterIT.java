@@ -99,6 +99,7 @@ final class ComplianceClusterIT {
         assertThat(copy).content().contains("C3").doesNotContain("C10001");
 
         first.run("nodes", "resume", "n1").exits(0);
+        partitionsAreStagedOnce(first);
         second.run("server", "stop").exits(0);
         first.write("in.csv", "customer,phone,hours\nC2,2,1\n");
         JsonNode certificate =
@@ -107,5 +108,24 @@ final class ComplianceClusterIT {
         assertThat(certificate.path("unsearched").fieldNames())
                 .toIterable()
                 .containsExactly("node n2");
+    }
+
+    /** A cluster lists a run's files for replication, and again for the commit. */
+    private static void partitionsAreStagedOnce(Runi node) throws IOException {
+        node.write(
+                "Day.java",
+                "@io.runink.api.Contract(id = \"day\", version = \"1.0.0\") record Day(int n, int v) {}");
+        node.write("days.csv", "n,v\n1,2\n");
+        node.write(
+                "days.dsl",
+                """
+                @herd("desk")
+                @contract("Day.java")
+                Scenario: Days
+                  @source("csv://days.csv", contract="Day")
+                  @sink("csv://days/", mode="append", partition="n")
+                """);
+        node.run("run", "--scenario", "days.dsl").exits(0);
+        assertThat(node.folder().resolve("days/n=1")).isNotEmptyDirectory();
     }
 }

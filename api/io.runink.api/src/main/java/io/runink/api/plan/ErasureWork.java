@@ -26,6 +26,9 @@ public record ErasureWork(String secret, List<Table> tables) {
      */
     public static final String QUEUE = "queue-edits";
 
+    /** The row by which such a source reports that the bucket may retain earlier versions. */
+    public static final String VERSIONS = "versions";
+
     /**
      * A table.
      *

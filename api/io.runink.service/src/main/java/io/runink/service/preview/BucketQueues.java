@@ -23,8 +23,12 @@ public interface BucketQueues {
      */
     record Download(RunRecord run, String directories, Path target) {}
 
-    /** The downloaded rows by run ID, in JSON Lines format. */
-    record Copies(Map<String, Path> byRun) {}
+    /**
+     * The downloaded rows by run ID, in JSON Lines format.
+     *
+     * @param versions whether the bucket may also retain earlier versions of such files
+     */
+    record Copies(Map<String, Path> byRun, boolean versions) {}
 
     /**
      * Changes to the files of a run.

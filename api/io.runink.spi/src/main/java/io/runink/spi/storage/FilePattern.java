@@ -7,16 +7,18 @@ import java.util.regex.Pattern;
  * pattern, as for local files. Hidden files and the metadata files of data lake tools are excluded.
  *
  * @param prefix the common prefix of all matching names
+ * @param names matches hidden files too
  * @param wild whether the URI is a pattern
  */
-record FilePattern(String prefix, Pattern names, boolean wild) {
+public record FilePattern(String prefix, Pattern names, boolean wild) {
 
     private static final String WILD = "*?[{";
 
     /** Matches hidden files and directories below the prefix. */
     private static final Pattern HIDDEN = Pattern.compile("(?:.*/)?[._].*", Pattern.DOTALL);
 
-    static FilePattern of(String address) {
+    /** Parses the path of a URI. */
+    public static FilePattern of(String address) {
         int wild = 0;
         while (wild < address.length() && WILD.indexOf(address.charAt(wild)) < 0) {
             wild++;

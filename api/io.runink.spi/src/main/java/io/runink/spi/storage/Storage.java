@@ -5,6 +5,7 @@ import io.runink.spi.connector.SinkCommitter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A file store in an external system, which supports listing, range reads and two-phase writes. A
@@ -19,6 +20,14 @@ public interface Storage extends Closeable {
      * @param found the callback for each file
      */
     void list(String prefix, Consumer<StoredFile> found) throws IOException;
+
+    /**
+     * Returns whether overwritten or deleted versions of some files remain, or may remain because
+     * they cannot be listed.
+     */
+    default boolean retainsVersions(String prefix, Predicate<String> names) throws IOException {
+        return false;
+    }
 
     /**
      * Reads a range that lies within a file. The implementation retries transient failures.

@@ -43,6 +43,7 @@ public final class OutputCommit {
 
     private final Assignment assignment;
     private final DagArchive archive;
+    private @Nullable List<RunRecord.Publication> staged;
     private final Barn barn;
     private final OutputLocks locks;
     private final DeadLetterArchive queues;
@@ -84,8 +85,18 @@ public final class OutputCommit {
         return archive.dag().nodes(Node.Sink.class).anyMatch(sink -> target(sink).isPresent());
     }
 
-    /** Lists the outputs, dead-letter queue first so that it is visible whenever they are. */
+    /**
+     * Lists the outputs, dead-letter queue first so that it is visible whenever they are. The first
+     * call unpacks or moves the files of outputs that have several.
+     */
     public List<RunRecord.Publication> publications(List<SliceStatus> slices) {
+        if (staged == null) {
+            staged = stage(slices);
+        }
+        return staged;
+    }
+
+    private List<RunRecord.Publication> stage(List<SliceStatus> slices) {
         Map<String, SliceMessage.Written> written = Reports.written(slices);
         String attempt = StagedFiles.attempt(assignment);
         List<RunRecord.Publication> publications = new ArrayList<>();

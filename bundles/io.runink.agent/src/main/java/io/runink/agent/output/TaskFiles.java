@@ -6,14 +6,20 @@ import io.runink.api.run.RunRecord;
 import io.runink.posix.Ownership;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +27,8 @@ import java.util.regex.Pattern;
 public final class TaskFiles {
 
     /** Tasks choose the names, so the form must exclude every file that is not theirs. */
-    private static final Pattern ENTRY = Pattern.compile("(output-\\d+-\\d{25}) ([0-9a-f]{64})");
+    private static final Pattern ENTRY =
+            Pattern.compile("(output-\\d+-\\d{25}) (\\d+) ([0-9a-f]{64})");
 
     private TaskFiles() {}
 
@@ -29,7 +36,7 @@ public final class TaskFiles {
      * Stages the files durably, and removes their list.
      *
      * @param directory the run's directory in the engine's staging directory
-     * @param list the sink's staged file, with a name and a digest on each line
+     * @param list the sink's staged file, with a name, a size and a digest on each line
      * @param target the output path, whose name is numbered for each file
      */
     public static List<RunRecord.Publication> stage(
@@ -45,12 +52,15 @@ public final class TaskFiles {
                 int number = files.size() + 1;
                 Path staged = list.resolveSibling(list.getFileName() + "." + number);
                 move(directory.resolve("files").resolve(entry.group(1)), staged, list);
+                if (!Long.toString(Files.size(staged)).equals(entry.group(2))) {
+                    throw new IOException("'" + entry.group(1) + "' is incomplete");
+                }
                 String name =
                         target.toString()
                                 .replaceFirst(
                                         "\\.\\w+$", String.format(Locale.ROOT, "-%04d$0", number));
                 files.add(
-                        new RunRecord.Publication(staged.toString(), name, entry.group(2), access));
+                        new RunRecord.Publication(staged.toString(), name, entry.group(3), access));
             }
             Files.delete(list);
             return files;
@@ -64,19 +74,28 @@ public final class TaskFiles {
         }
     }
 
-    /**
-     * Copies a file whose owner differs from that of an output, so that tasks lose their access.
-     */
+    /** Gives a file the mode and owner of another. A change of owner requires a copy. */
     private static void move(Path file, Path staged, Path model) throws IOException {
         requireRegular(file);
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(model);
         if (owner(file).equals(owner(model))) {
+            Files.getFileAttributeView(
+                            file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setPermissions(mode);
             Files.move(file, staged);
             requireRegular(staged);
         } else {
-            try (InputStream input = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-                Files.copy(input, staged);
+            try (InputStream input = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS);
+                    FileChannel copy =
+                            FileChannel.open(
+                                    staged,
+                                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                                    PosixFilePermissions.asFileAttribute(mode))) {
+                input.transferTo(Channels.newOutputStream(copy));
             }
-            Ownership.inherit(staged);
+            if (!owner(staged).equals(owner(model))) {
+                Ownership.inherit(staged);
+            }
         }
         try (FileChannel channel = FileChannel.open(staged, LinkOption.NOFOLLOW_LINKS)) {
             channel.force(true);

@@ -261,6 +261,7 @@ public final class RunSupervisor implements Runnable {
             if (!problems.isEmpty()) {
                 return problems;
             }
+            List<RunRecord.Publication> publications = commit.publications(processes.slices());
             commit.replicate(
                     context.services().replica(),
                     processes.slices(),
@@ -270,7 +271,7 @@ public final class RunSupervisor implements Runnable {
             if (held()) {
                 processes.tell(new SliceMessage.Leave());
             } else {
-                commit();
+                commit(publications);
             }
             stages.ended("commit");
             return List.of();
@@ -281,8 +282,7 @@ public final class RunSupervisor implements Runnable {
     }
 
     /** Runs both phases of the commit. */
-    private void commit() throws InterruptedException {
-        List<RunRecord.Publication> publications = commit.publications(processes.slices());
+    private void commit(List<RunRecord.Publication> publications) throws InterruptedException {
         commit.commit(
                 publications,
                 report(RunStatus.COMMITTING, List.of()).withoutRuleTimes(),

@@ -2,6 +2,7 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
@@ -15,6 +16,7 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
+import io.runink.service.run.RunPurpose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,10 @@ import java.util.stream.Stream;
  * @param herd empty for all that the caller may read
  */
 record BucketRows(RejectedRows rows, String herd) {
+
+    private static final String VERSIONS =
+            "the bucket retains earlier versions of its files, or they cannot be listed;"
+                    + " delete them, or allow s3:ListBucketVersions";
 
     /** Processes the downloaded rows of a run, and returns why that is incomplete, if it is. */
     private interface Visitor {
@@ -96,6 +102,9 @@ record BucketRows(RejectedRows rows, String herd) {
             try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
                 var download = new BucketQueues.Download(queue.getValue(), pattern, scratch.path());
                 var copies = context.need(BucketQueues.class).download(context.caller(), download);
+                if (copies.versions()) {
+                    gaps.put(shown(pattern), VERSIONS);
+                }
                 for (Map.Entry<String, Path> copy : copies.byRun().entrySet()) {
                     String files = shown(pattern + copy.getKey() + "-*");
                     RunRecord run = runs.find(copy.getKey());
@@ -118,8 +127,10 @@ record BucketRows(RejectedRows rows, String herd) {
         Map<List<Object>, Optional<Dag>> versions = new HashMap<>();
         Map<Directories, RunRecord> found = new LinkedHashMap<>();
         for (RunRecord run : new PastRuns(context).since(Instant.EPOCH)) {
-            String directory = BucketQueues.directory(run).orElse(null);
-            if (directory == null || !(herd.isEmpty() || run.herd().equals(herd))) {
+            // A run that failed during its commit may have files, although its report has no queue.
+            if (Bindings.of(run).connections().isEmpty()
+                    || RunPurpose.of(run) == RunPurpose.TRIAL
+                    || !(herd.isEmpty() || run.herd().equals(herd))) {
                 continue;
             }
             Optional<Dag> dag =
@@ -127,10 +138,10 @@ record BucketRows(RejectedRows rows, String herd) {
                             List.of(run.dagDigest(), Bindings.of(run).partitioned("")),
                             _ -> Optional.ofNullable(PipelineRun.storedDag(context, run)));
             if (dag.map(EarlierRuns::personal).orElse(true)) {
-                String pattern =
-                        dag.map(it -> pattern(new PipelineRun(run, it, List.of())))
-                                .orElse(directory);
-                found.putIfAbsent(new Directories(run.herd(), pattern), run);
+                dag.map(it -> pattern(new PipelineRun(run, it, List.of())))
+                        .or(() -> BucketQueues.directory(run))
+                        .filter(it -> RemoteUri.parse(it).isPresent())
+                        .ifPresent(it -> found.putIfAbsent(new Directories(run.herd(), it), run));
             }
         }
         return found;

@@ -169,7 +169,7 @@ public final class MissingRowSearch {
         List<RowSearch.Found> found =
                 context.need(RowSearch.class).find(context.caller(), search).exact();
         Map<RowSearch.Found, SourceRowOutcome> fates =
-                new RecordedRows(context, run, dag, scope).fates(source, found);
+                new RecordedRows(context, run, dag, scope).withQueue().fates(source, found);
         Map<RowSearch.Found, SourceRowOutcome> open = new LinkedHashMap<>(fates);
         Optional<String> calling = Program.unrepeatable(dag, origin.inputs());
         if (calling.isPresent()) {
@@ -242,7 +242,9 @@ public final class MissingRowSearch {
                                 .declared(DagStore.open(context, other.dagDigest()).dag());
                 Node.Source then = (Node.Source) dag.node(source.name());
                 fates.putAll(
-                        new RecordedRows(context, other, dag, scope(dag, then)).fates(then, read));
+                        new RecordedRows(context, other, dag, scope(dag, then))
+                                .withQueue()
+                                .fates(then, read));
                 open.removeAll(read);
             }
         }

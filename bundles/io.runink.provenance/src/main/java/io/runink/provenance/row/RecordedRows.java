@@ -7,7 +7,9 @@ import io.runink.api.origin.RowOrigin;
 import io.runink.api.origin.RowPart;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
+import io.runink.api.run.RunStatus;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.SourceRow;
 import java.io.IOException;
@@ -65,6 +67,14 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
                             List.of()));
         }
         return fates;
+    }
+
+    /** Includes a queue in a bucket. Erasures do not need this, because they search the bucket. */
+    RecordedRows withQueue() {
+        if (run.status() == RunStatus.COMPLETED && BucketQueues.directory(run).isPresent()) {
+            Path _ = context.need(BucketQueues.class).retain(context.caller(), run);
+        }
+        return this;
     }
 
     /** Prefers the copy in the home, because the next run replaces the scenario's file. */

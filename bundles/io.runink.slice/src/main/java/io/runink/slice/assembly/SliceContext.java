@@ -127,7 +127,8 @@ public record SliceContext(
                 };
         return new SinkContext(
                 claim.staging() + "-" + dag().nodes().indexOf(dag().node(node)),
-                claim.issuer(),
+                // Runs that share a queue commit in any order, and must not fence each other.
+                claim.issuer() + (dag().node(node) instanceof Node.Dlq ? "-" + claim.run() : ""),
                 uri,
                 output,
                 settings(connector),

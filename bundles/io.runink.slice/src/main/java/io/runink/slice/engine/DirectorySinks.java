@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * The local directories for which tasks write files to the staging directory. Instead of rows, the
- * staged file of such a sink receives their names and digests, and the agent moves them.
+ * staged file of such a sink receives their names, sizes and digests, and the agent moves them.
  */
 final class DirectorySinks {
 
@@ -65,7 +65,13 @@ final class DirectorySinks {
             List<Part> parts = parts(sink, answers);
             String list =
                     parts.stream()
-                            .map(it -> it.file().getFileName() + " " + it.written().sha256() + "\n")
+                            .map(it ->
+                                    it.file().getFileName()
+                                            + " "
+                                            + it.written().bytes()
+                                            + " "
+                                            + it.written().sha256()
+                                            + "\n")
                             .collect(Collectors.joining());
             Endpoint staged = context.grants().endpointTo(Endpoint.Role.OUTPUT, sink);
             context.grants().of(staged).output().write(list.getBytes(StandardCharsets.UTF_8));

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Presents objects as files, treating the slashes in keys as directory separators. */
 record ObjectStorage(S3Client client, int partBytes) implements Storage {
@@ -52,6 +53,37 @@ record ObjectStorage(S3Client client, int partBytes) implements Storage {
             String next = page.text("NextContinuationToken");
             more = page.text("IsTruncated").equals("true");
             if (more && (next.isEmpty() || next.equals(query.put("continuation-token", next)))) {
+                throw new IOException("the store's listing does not advance");
+            }
+        }
+    }
+
+    @Override
+    public boolean retainsVersions(String prefix, Predicate<String> names) throws IOException {
+        ObjectName from = ObjectName.of(prefix);
+        Map<String, String> query = new HashMap<>(Map.of("versions", "", "prefix", from.key()));
+        while (true) {
+            S3Response response =
+                    client.send(S3Request.of("GET", new ObjectName(from.bucket(), "")).with(query));
+            // Stores without versioning respond with 501 Not Implemented.
+            if (response.denied() || response.status() == 501) {
+                return response.denied();
+            }
+            XmlElement page = response.orThrow().xml();
+            if (page.all("Version").stream()
+                    .filter(it -> it.text("IsLatest").equals("false"))
+                    .anyMatch(it -> names.test(from.bucket() + "/" + it.text("Key")))) {
+                return true;
+            }
+            if (!page.text("IsTruncated").equals("true")) {
+                return false;
+            }
+            Map<String, String> before = Map.copyOf(query);
+            query.put("key-marker", page.text("NextKeyMarker"));
+            query.put("version-id-marker", page.text("NextVersionIdMarker"));
+            // S3 rejects an empty marker.
+            query.remove("version-id-marker", "");
+            if (query.equals(before)) {
                 throw new IOException("the store's listing does not advance");
             }
         }

@@ -76,4 +76,22 @@ final class CreatedFilesIT {
         }
         assertThat(store.keys("folder/")).containsExactly("folder/ab");
     }
+
+    @Test
+    void onlyOverwrittenFilesOfAVersionedBucketHaveEarlierVersions() throws IOException {
+        store.createVersioned("versioned");
+        try (Storage storage = open()) {
+            for (String name :
+                    List.of("versioned/a", "versioned/a", "versioned/b", "lake/v", "lake/v")) {
+                try (StagedFile file = storage.create(name)) {
+                    file.write(1);
+                    file.prepare();
+                }
+            }
+
+            assertThat(storage.retainsVersions("versioned/", "versioned/a"::equals)).isTrue();
+            assertThat(storage.retainsVersions("versioned/", "versioned/b"::equals)).isFalse();
+            assertThat(storage.retainsVersions("lake/v", _ -> true)).isFalse();
+        }
+    }
 }

@@ -123,6 +123,11 @@ public final class ObjectStore {
                     client.send(
                             HttpRequest.newBuilder(
                                             URI.create("http://127.0.0.1:" + port() + "/" + path))
+                                    .header(
+                                            "Content-Type",
+                                            path.endsWith("?versioning")
+                                                    ? "application/xml"
+                                                    : "application/octet-stream")
                                     .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                                     .build(),
                             HttpResponse.BodyHandlers.ofByteArray());
@@ -158,6 +163,15 @@ public final class ObjectStore {
 
     public byte[] get(String key) {
         return request("GET", path(key), "");
+    }
+
+    /** Creates another bucket, with versioning. */
+    void createVersioned(String bucket) {
+        request("PUT", bucket, "");
+        request(
+                "PUT",
+                bucket + "?versioning",
+                "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
     }
 
     public void delete(String key) {
