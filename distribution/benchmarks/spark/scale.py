@@ -1,18 +1,18 @@
 #!/usr/bin/env python3
 """Measures how much CPU time stays on the node when a trusted Spark cluster uses an object store.
 
-'node' and 'engine' read the governed trades from SeaweedFS and write both outputs to it; 'engine'
+'node' and 'engine' read the governed trades from MinIO and write both outputs to it; 'engine'
 also stages there. 'sql' is Spark SQL with the same rules, on local files and without encryption of
 its shuffle files. Every result is verified. CPU time is that of the processes, without the store
 and Spark's master and worker daemons. Memory is the peak RSS of the node's processes.
 
-Needs what 'run' needs, curl, and 'weed' on the PATH. SeaweedFS uses its default ports on loopback.
+Needs what 'run' needs, curl, and 'minio' on the PATH. MinIO uses port 8333 on loopback.
 """
 
 import argparse
 import contextlib
-import json
 import os
+import re
 import runpy
 import shutil
 import signal
@@ -28,7 +28,7 @@ governed, WORK = spark.governed, spark.WORK
 # The script 'run' has no type annotations.
 Cluster = Any
 Figures = tuple[float, float, float]
-BUCKET = "http://127.0.0.1:8888/buckets/lake"
+BUCKET = "http://127.0.0.1:8333/lake"
 KEY = "key-of-the-benchmark"
 SETTINGS = {
     "spark.executor.extraJavaOptions": "-XX:+UseParallelGC",
@@ -48,34 +48,26 @@ secrets = ["lake"]
 
 
 def curl(*arguments: str | Path) -> bytes:
-    return subprocess.run(
-        ["curl", "-fsS", "--noproxy", "*", *arguments], check=True, capture_output=True
-    ).stdout
+    login = ["--aws-sigv4", "aws:amz:us-east-1:s3", "-u", f"bench:{KEY}"]
+    unsigned = ["-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD"]
+    command = ["curl", "-fsS", "--noproxy", "*", *login, *unsigned]
+    return subprocess.run([*command, *arguments], check=True, capture_output=True).stdout
 
 
 def start_store() -> subprocess.Popen[bytes]:
     folder = WORK / "store"
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
-    identity = {
-        "name": "bench",
-        "credentials": [{"accessKey": "bench", "secretKey": KEY}],
-        "actions": ["Admin"],
+    settings = {
+        "MINIO_ROOT_USER": "bench",
+        "MINIO_ROOT_PASSWORD": KEY,
+        "MINIO_BROWSER": "off",
+        "MINIO_UPDATE": "off",
     }
-    (folder / "s3.json").write_text(json.dumps({"identities": [identity]}))
     with open(folder / "log", "w") as log:
         return subprocess.Popen(
-            [
-                "weed",
-                "server",
-                "-dir=.",
-                "-ip=127.0.0.1",
-                "-ip.bind=127.0.0.1",
-                "-master.telemetry=false",
-                "-volume.max=100",
-                "-s3",
-                "-s3.config=s3.json",
-            ],
+            ["minio", "server", "--address=127.0.0.1:8333", "--certs-dir=certs", "data"],
+            env=os.environ | settings,
             cwd=folder,
             stdout=log,
             stderr=log,
@@ -172,11 +164,9 @@ def measure(cluster: Cluster, command: list[str], folder: Path) -> Figures:
 
 def download(directory: str, out: Path) -> None:
     """Moves the files of an output out of the bucket."""
-    listing = curl("-H", "Accept: application/json", f"{BUCKET}/{directory}/?limit=10000")
-    for entry in json.loads(listing)["Entries"]:
-        if (file := Path(entry["FullPath"])).suffix:
-            curl("-o", out / f"{directory}-{file.name}", f"{BUCKET}/{directory}/{file.name}")
-    curl("-X", "DELETE", f"{BUCKET}/{directory}?recursive=true")
+    for name in re.findall(f"<Key>{directory}/([^/<]+)</Key>", curl(BUCKET).decode()):
+        curl("-o", out / f"{directory}-{name}", f"{BUCKET}/{directory}/{name}")
+        curl("-X", "DELETE", f"{BUCKET}/{directory}/{name}")
 
 
 def trial(cluster: Cluster, folder: Path, name: str, table: Path, expected: Path) -> Figures:
@@ -228,22 +218,14 @@ def main() -> None:
         started.callback(cluster.stop)
         with open(cluster.home / "conf" / "spark-defaults.conf", "a") as defaults:
             defaults.write("spark.io.encryption.enabled true\n")
+        curl("--retry", "6", "--retry-all-errors", "-X", "PUT", BUCKET)
         folder = workspace(cluster)
         print(
             "| run | million rows | node, CPU s | executors, CPU s | node, MiB |\n|---|---:|---:|---:|---:|"
         )
         for rows in map(int, options.rows.split(",")):
             table, expected = data(rows, options.invalid)
-            curl(
-                "--retry",
-                "6",
-                "--retry-all-errors",
-                "-T",
-                table,
-                "-H",
-                "Content-Type: application/octet-stream",
-                f"{BUCKET}/trades.csv",
-            )
+            curl("-T", table, f"{BUCKET}/trades.csv")
             for name in options.only.split(","):
                 node, executors, peak = trial(cluster, folder, name, table, expected)
                 print(

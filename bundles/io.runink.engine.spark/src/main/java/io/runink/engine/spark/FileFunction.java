@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.spark.api.java.function.MapPartitionsFunction;
+import org.apache.spark.api.java.function.FlatMapFunction;
 import scala.Tuple3;
 
-/** Reads the records of one file. The last partition emits a placeholder for each part instead. */
-final class FileFunction implements MapPartitionsFunction<Long, Tuple3<Integer, byte[], byte[]>> {
+/** Reads the records of one file. The last number yields a placeholder for each part instead. */
+final class FileFunction implements FlatMapFunction<Long, Tuple3<Integer, byte[], byte[]>> {
 
     private static final long serialVersionUID = 1;
 
@@ -28,9 +28,8 @@ final class FileFunction implements MapPartitionsFunction<Long, Tuple3<Integer, 
     }
 
     @Override
-    public Iterator<Tuple3<Integer, byte[], byte[]>> call(Iterator<Long> numbers)
-            throws IOException {
-        int file = PartFunction.number(numbers);
+    public Iterator<Tuple3<Integer, byte[], byte[]>> call(Long number) throws IOException {
+        int file = Math.toIntExact(number);
         if (file == files.length) {
             return IntStream.range(0, parts)
                     .mapToObj(it -> new Tuple3<>(it, NOTHING, NOTHING))

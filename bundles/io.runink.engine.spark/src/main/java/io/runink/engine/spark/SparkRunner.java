@@ -25,6 +25,12 @@ final class SparkRunner implements Runner {
 
     private static final int REASON_CHARS_MAX = 500;
 
+    /** Spark's tuning guide recommends two or three tasks for each core. */
+    private static final int TASKS_PER_SLOT = 3;
+
+    /** Limits the work that a retry repeats, and leaves tasks for executors that join later. */
+    private static final int PARTS_PER_TASK_MAX = 4;
+
     private static final Encoder<Tuple2<Integer, byte[]>> ANSWERS =
             Encoders.tuple(Encoders.INT(), Encoders.BINARY());
     private static final Encoder<Tuple3<Integer, byte[], byte[]>> RECORDS =
@@ -90,24 +96,28 @@ final class SparkRunner implements Runner {
     @Override
     public List<byte[]> each(byte[] task, int parts) throws IOException {
         return answers(
-                session.range(0, parts, 1, parts)
-                        .mapPartitions(new PartFunction(shipped(task)), ANSWERS),
-                parts);
+                numbers(parts).mapPartitions(new PartFunction(shipped(task)), ANSWERS), parts);
     }
 
     @Override
     public List<byte[]> route(List<String> files, byte[] task, int parts) throws IOException {
-        // One extra partition sends a placeholder record to every part, because Spark might
+        // One extra number sends a placeholder record to every part, because Spark might
         // optimize an empty part away.
         Column part = functions.col("_1");
-        int readers = files.size() + 1;
+
         return answers(
-                session.range(0, readers, 1, readers)
-                        .mapPartitions(new FileFunction(files, shipped(task), parts), RECORDS)
+                numbers(files.size() + 1)
+                        .flatMap(new FileFunction(files, shipped(task), parts), RECORDS)
                         .repartitionById(parts, part)
                         .sortWithinPartitions(part, functions.col("_2"))
                         .mapPartitions(new RecordsFunction(shipped(task)), ANSWERS),
                 parts);
+    }
+
+    /** Each Spark task costs the driver CPU time, so parts share one if the cores stay busy. */
+    private Dataset<Long> numbers(int count) {
+        int together = Math.clamp(count / (TASKS_PER_SLOT * slots), 1, PARTS_PER_TASK_MAX);
+        return session.range(0, count, 1, Math.ceilDiv(count, together));
     }
 
     private static List<byte[]> answers(Dataset<Tuple2<Integer, byte[]>> all, int parts)
