@@ -143,7 +143,8 @@ final class DatasetResolver {
         if (node instanceof Node.Dlq && uri.filter(it -> queue(request, node, it)).isEmpty()) {
             problems.add(
                     ControlError.URI.problem(
-                            "the dead-letter queue must be a file, or a directory of an S3 connection",
+                            "the dead-letter queue must be a file, or"
+                                    + " a directory of an S3 connection",
                             "use a URI such as 'json://folder/rejected.json'"));
             return Optional.empty();
         }

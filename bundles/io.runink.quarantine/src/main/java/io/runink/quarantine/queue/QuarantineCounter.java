@@ -1,5 +1,6 @@
 package io.runink.quarantine.queue;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -69,7 +70,7 @@ public final class QuarantineCounter {
         Map<String, RunRecord> all = new TreeMap<>();
         context.runs().list().forEach(it -> all.put(it.run(), it));
         // The home has no file for a queue in a bucket, so only the history can list it.
-        if (context.barn().image().herds().values().stream()
+        if (context.need(Barn.class).image().herds().values().stream()
                 .flatMap(it -> it.connections().values().stream())
                 .anyMatch(it -> it.scheme().equals("s3"))) {
             new PastRuns(context)
