@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.runink</groupId>
     <artifactId>runink-contract-plugins</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>io.runink.contract.dbt</artifactId>
   <name>Runink contract format: dbt</name>
