@@ -85,7 +85,8 @@ public final class DefaultBucketQueues implements BucketQueues {
                 throw ServiceError.NO_REJECTED_ROWS.exception(
                         "'%s' has %d rejected rows of run '%s', expected %d"
                                 .formatted(directory, found, run.run(), rows(run)),
-                        "restore the run's files, which may have expired");
+                        "restore the run's files, which may have expired"
+                                + ", or discard all of its rows");
             }
             return context.replica().change(List.of(stored), () -> store(copy, stored));
         } catch (IOException e) {

@@ -87,6 +87,7 @@ final class BucketQueueIT {
                 .doesNotContain("m-1002");
         assertThat(certificate.path("left").toString()).contains("a.csv").doesNotContain("s3:");
         assertThat(second).hasContent("member,minutes,site\nm-1004,4,1\n");
+        assertThat(runi.run("why", run, "--row=2").err()).contains("RNK-WHY-002");
         Path copy = runi.home().resolve("quarantine/" + run + ".jsonl");
         assertThat(copy).hasContent(lake.rejected(run));
 
@@ -114,6 +115,13 @@ final class BucketQueueIT {
                 .contains("RNK-CLI-036", "has 0 rejected rows", "expected 3");
         assertThat(runi.run("compliance", "find", "m-1002", "--json").exits(1).out())
                 .contains("20200101-000000-00000-*", "no recorded run");
+        assertThat(
+                        runi.run("quarantine", "discard", run, "--reason=expired", "--json")
+                                .exits(0)
+                                .json()
+                                .path("discarded")
+                                .asInt())
+                .isEqualTo(3);
     }
 
     @Test
@@ -158,5 +166,20 @@ final class BucketQueueIT {
         runi.run("runs", "publish", held).exits(0);
 
         assertThat(lake.rejected(held)).hasLineCount(3);
+    }
+
+    @Test
+    @Tag("long")
+    void restoringAFileAfterAnErasureAllowsNoReplay() {
+        String run = lake.run("--on=big").path("run").asText();
+        String key = lake.store.keys(lake.prefix + "/rejected/" + run).getFirst();
+        byte[] content = lake.store.get(key);
+        lake.store.delete(key);
+        JsonNode plan = runi.run("compliance", "erase", "m-1002", "--request", "--json").json();
+        runi.run("compliance", "approve", plan.path("request").asText());
+        lake.store.put(key, content);
+
+        assertThat(runi.run("quarantine", "replay", run, "--set", "minutes = 9").err())
+                .contains("RNK-QUARANTINE-001");
     }
 }

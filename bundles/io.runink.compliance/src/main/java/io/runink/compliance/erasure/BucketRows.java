@@ -11,14 +11,15 @@ import io.runink.api.run.RunRecord;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.service.ServiceError;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
+import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunPurpose;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,10 +27,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Searches and erases the dead-letter queues in buckets. It reads whole directories, because their
@@ -82,11 +81,20 @@ record BucketRows(RejectedRows rows, String herd) {
             return 0;
         }
         BucketQueues queues = context.need(BucketQueues.class);
-        try (Stream<String> lines = Files.lines(copy)) {
-            // Erasing the home's copy resolves the rows. An incomplete queue cannot be replayed.
-            if (lines.count() == Objects.requireNonNull(run.report()).rows().quarantined()) {
-                Path _ = queues.retain(context.caller(), run);
+        try {
+            // Erasing the home's copy resolves the rows.
+            Path _ = queues.retain(context.caller(), run);
+        } catch (RuninkException e) {
+            if (!e.problems().getFirst().code().equals(ServiceError.NO_REJECTED_ROWS.code())) {
+                throw e;
             }
+            // The rows' numbers are unknown, and restoring the missing files would allow a replay.
+            var all = new QuarantineService.RowFilter("", "");
+            context.need(QuarantineService.class)
+                    .discard(
+                            context.caller(),
+                            new QuarantineService.DiscardRequest(
+                                    run.run(), all, "the queue was incomplete during an erasure"));
         }
         queues.edit(context.caller(), new BucketQueues.Edit(run, edits));
         return edits.size();

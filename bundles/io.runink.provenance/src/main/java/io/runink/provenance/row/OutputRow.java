@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -64,6 +65,12 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
      *     written the same file
      */
     public RowExplanation explain() {
+        if (run.status() != RunStatus.COMPLETED) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "run '%s' has published no rows: its status is '%s'"
+                            .formatted(run.run(), run.status().text()),
+                    "see 'runi runs show " + run.run() + "'");
+        }
         List<Written> files = Written.of(run);
         Written written =
                 files.stream()
@@ -79,6 +86,10 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
         RowExplainer explainer = new RowExplainer(context);
         boolean several = written.sha256().isEmpty() && !written.name().equals(REJECTED);
         if (several || !written.uri().startsWith("file:")) {
+            Objects.requireNonNull(run.report()).outputs().stream()
+                    .filter(it -> it.name().equals(written.name()))
+                    .flatMap(it -> OutputFile.of(run, it).stream())
+                    .forEach(this::requireUnchanged);
             new PastRuns(context).bring(run);
             return explainer.numbered(run, written.name(), written.uri(), row);
         }
@@ -91,6 +102,19 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                 });
         Path file = Path.of(URI.create(written.uri()));
         return explainer.explain(RowLocation.of(context.workspace(), file, line(written, file)));
+    }
+
+    private void requireUnchanged(OutputFile file) {
+        String shown = context.workspace().shown(file.path());
+        try {
+            if (!file.unchanged()) {
+                throw WhyError.CHANGED.exception(
+                        "'%s' has changed since run '%s' wrote it".formatted(shown, run.run()),
+                        "specify FILE:LINE of an unchanged file");
+            }
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(shown, e);
+        }
     }
 
     private RuntimeException unknown(List<Written> files) {

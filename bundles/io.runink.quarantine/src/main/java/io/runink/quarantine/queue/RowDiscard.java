@@ -1,10 +1,16 @@
 package io.runink.quarantine.queue;
 
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.error.RuninkException;
+import io.runink.api.run.RunStatus;
+import io.runink.service.ServiceError;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.DiscardResult;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** Resolves rejected rows that will not be repaired. */
 public record RowDiscard(RejectingRun rejecting) {
@@ -46,8 +52,38 @@ public record RowDiscard(RejectingRun rejecting) {
                             + REASON_CHARS_MAX,
                     "explain why the rows need no repair, for example --reason 'test orders'");
         }
-        SortedSet<Long> open = selection.open(rejecting);
+        SortedSet<Long> open;
+        try {
+            open = selection.open(rejecting);
+        } catch (RuninkException e) {
+            if (selection.rule().isEmpty() && selection.rows().isEmpty() && expired(e)) {
+                return unread(reason.strip());
+            }
+            throw e;
+        }
         submit(selection.compact(open, false), reason.strip());
         return new DiscardResult(rejecting.run().run(), open.size(), reason.strip());
+    }
+
+    private boolean expired(RuninkException failure) {
+        return rejecting.run().status() == RunStatus.COMPLETED
+                && BucketQueues.directory(rejecting.run()).isPresent()
+                && failure.problems()
+                        .getFirst()
+                        .code()
+                        .equals(ServiceError.NO_REJECTED_ROWS.code());
+    }
+
+    /** Discards all rows unread. The count therefore includes any that were resolved by rule. */
+    private DiscardResult unread(String reason) {
+        long rows = Objects.requireNonNull(rejecting.run().report()).rows().quarantined();
+        long open =
+                LongStream.rangeClosed(1, rows)
+                        .filter(it -> rejecting.resolutions().of(it, Set.of()).isEmpty())
+                        .count();
+        if (open > 0) {
+            submit(new RowSet.All(), reason);
+        }
+        return new DiscardResult(rejecting.run().run(), Math.toIntExact(open), reason);
     }
 }

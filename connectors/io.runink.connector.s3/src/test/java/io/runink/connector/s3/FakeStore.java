@@ -17,6 +17,7 @@ public final class FakeStore implements AutoCloseable {
     private final List<String> requests = new ArrayList<>();
 
     private String etag = "\"1\"";
+    private String product = "";
     private String lastBody = "";
 
     private record Answer(int status, String body) {}
@@ -41,6 +42,7 @@ public final class FakeStore implements AutoCloseable {
     private synchronized void answer(HttpExchange exchange) throws IOException {
         lastBody = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("ETag", etag);
+        exchange.getResponseHeaders().set("Server", product);
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
         Answer answer = answers.size() > 1 ? answers.removeFirst() : answers.getFirst();
         byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
@@ -55,6 +57,12 @@ public final class FakeStore implements AutoCloseable {
     /** Sets the ETag of all responses. */
     public synchronized FakeStore etag(String value) {
         etag = value;
+        return this;
+    }
+
+    /** Sets the Server header of all responses. */
+    public synchronized FakeStore product(String name) {
+        product = name;
         return this;
     }
 

@@ -176,8 +176,16 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
             if (list.denied()) {
                 return uploads;
             }
+            // MinIO treats a prefix as a whole key (minio/minio#20989).
+            if (list.header("server").startsWith("MinIO")
+                    && prefix.key().endsWith("/")
+                    && query.remove("prefix") != null) {
+                continue;
+            }
             XmlElement page = list.orThrow().xml();
-            uploads.addAll(page.all("Upload"));
+            page.all("Upload").stream()
+                    .filter(it -> it.text("Key").startsWith(prefix.key()))
+                    .forEach(uploads::add);
             Map<String, String> next =
                     Map.of(
                             "key-marker",

@@ -1,10 +1,12 @@
 package io.runink.connector.s3.write;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.dag.RemoteUri;
 import io.runink.connector.s3.FakeStore;
 import io.runink.connector.s3.ObjectStore;
+import io.runink.connector.s3.client.ObjectName;
 import io.runink.connector.s3.client.S3Client;
 import io.runink.spi.connector.Network;
 import io.runink.spi.secret.Secrets;
@@ -53,6 +55,20 @@ final class CommitErrorsIT {
                 MultipartFile file = new MultipartFile(client, target("run", false), 10, 3)) {
             assertThatThrownBy(() -> file.write(new byte[50], 0, 50))
                     .hasMessageStartingWith("RNK-OBJECT-011");
+        }
+    }
+
+    @Test
+    void uploadsOnMinioAreListedWithoutAPrefixAndOnlyThoseOfTheDirectoryAreAborted()
+            throws IOException {
+        String upload = "<Upload><Key>%s</Key><UploadId>1</UploadId></Upload>";
+        String all = "<R>" + upload.formatted("mine/a") + upload.formatted("other/a") + "</R>";
+        try (FakeStore store = new FakeStore().product("MinIO").then(200, "<R/>").then(200, all);
+                S3Client client = client(store.address("lake/mine/"))) {
+            ObjectCommitter.abortUploads(client, ObjectName.of("lake/mine/"));
+
+            assertThat(store.requests().get(1)).doesNotContain("prefix");
+            assertThat(store.requests()).hasSize(3).endsWith("DELETE /lake/mine/a?uploadId=1");
         }
     }
 }
