@@ -161,14 +161,17 @@ await journey("by keys alone: find the held run, look at its rows, publish it", 
   const seen = (text) => alice.locator("main").getByText(text).first();
   await alice.keyboard.press("g");
   await alice.keyboard.press("t");
-  await seen("View rows").waitFor();
+  const tabTo = async (target) => {
+    for (let i = 0; i < 60 && !(await target.evaluate((it) => it === document.activeElement)); i++) await alice.keyboard.press("Tab");
+  };
+  // The error code loads after the list, and adds a link to the tab order.
+  await seen("RNK-SLICE-024").waitFor();
   await alice.keyboard.press("j");
-  await alice.keyboard.press("Tab");
+  await tabTo(alice.getByRole("link", { name: "View rows" }).first());
   await alice.keyboard.press("Enter");
   await alice.waitForURL(/rows=/);
   await seen("<img src=x>").waitFor();
-  const publish = alice.getByRole("button", { name: "Publish" });
-  for (let i = 0; i < 60 && !(await publish.evaluate((it) => it === document.activeElement)); i++) await alice.keyboard.press("Tab");
+  await tabTo(alice.getByRole("button", { name: "Publish" }));
   await alice.keyboard.press("Enter");
   await seen(/^Publish \d+ rows\?/).waitFor();
   await alice.keyboard.press("Enter");
