@@ -78,7 +78,7 @@ final class JdbcIT {
         assertThat(runi.run(Trade.concat(LOGIN, "discover", people)).exits(3).err())
                 .contains("RNK-JDBC-003", "runi plugin install mariadb-java-client");
         assertThat(runi.run("plugin", "install", driver()).exits(0).out())
-                .contains("-with-mariadb-java-client-");
+                .containsPattern("[.-]with-mariadb-java-client-");
 
         assertThat(runi.run(Trade.concat(LOGIN, "discover", people)).exits(0).out())
                 .containsPattern("paid +decimal\\(9,2\\)");
