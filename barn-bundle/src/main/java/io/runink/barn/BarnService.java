@@ -37,6 +37,11 @@ public final class BarnService implements Barn {
     }
 
     @Override
+    public boolean upgraded() {
+        return node.barn().upgraded();
+    }
+
+    @Override
     public String id() {
         return node.barn().id();
     }

@@ -264,12 +264,19 @@ final class RaftBarn implements Barn, AutoCloseable {
         return applied(await("a command to the Barn", () -> commits.submit(command)));
     }
 
+    @Override
+    public boolean upgraded() {
+        return !clustered()
+                || versions.supported(FormatVersion.NEWEST)
+                || FormatVersion.uses(machine.state(), FormatVersion.NEWEST);
+    }
+
     /**
      * Rejects a command that older nodes in the cluster cannot read. Once the state uses a format
      * version, all nodes support it, so only its first use requires every node to respond.
      */
     private void checkVersions(BarnCommand command) {
-        if (clustered() && FormatVersion.of(command) > FormatVersion.of(machine.state())) {
+        if (clustered() && !FormatVersion.uses(machine.state(), FormatVersion.of(command))) {
             try {
                 versions.require(command, members.leader());
             } catch (InterruptedException e) {

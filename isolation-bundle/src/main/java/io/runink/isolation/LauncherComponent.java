@@ -38,6 +38,11 @@ public final class LauncherComponent implements Launcher {
     }
 
     @Override
+    public Capabilities.Fact reuse() {
+        return launcher.reuse();
+    }
+
+    @Override
     public SliceProcess launch(LaunchSpec spec) {
         return launcher.launch(spec);
     }

@@ -8,6 +8,7 @@ import io.runink.isolation.probe.CgroupLimitProbe;
 import io.runink.isolation.probe.LevelProbe;
 import io.runink.isolation.probe.Machine;
 import io.runink.isolation.probe.MechanismReport;
+import io.runink.isolation.probe.ReuseProbe;
 import io.runink.isolation.sandbox.LoopbackCommand;
 import io.runink.isolation.sandbox.SandboxCommand;
 import io.runink.isolation.sandbox.Tools;
@@ -75,6 +76,11 @@ final class SliceLauncher implements Launcher, AutoCloseable {
     public List<Capabilities.Mechanism> mechanisms() {
         Capabilities found = capabilities();
         return new MechanismReport(machine, found, prove(), this::start).rows();
+    }
+
+    @Override
+    public Capabilities.Fact reuse() {
+        return new ReuseProbe(machine, this::start).run(strongest());
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.runink.posix.Posix;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Copies a limited amount of a slice's output to the slice log, since a slice with direct access to
- * the file could fill the disk. The head is logged immediately and the tail when the slice exits;
+ * the file could fill the disk. The head is logged immediately and the tail when the claim ends;
  * everything in between is discarded.
  */
 final class SliceOutput {
@@ -36,17 +38,25 @@ final class SliceOutput {
     private final Path log;
     private final String slice;
     private final int writeEnd;
+    private final int readEnd;
+    private final FileInputStream input;
+    private final ByteBuffer bytes = ByteBuffer.allocate(KEPT_CHARS / 2);
+    private final CharsetDecoder decoder =
+            StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
     private final Thread reader;
 
     /** The tail of the output read so far. */
     private final StringBuilder last = new StringBuilder();
 
     private long length;
+    private boolean ended;
     private volatile UnaryOperator<String> filter = UnaryOperator.identity();
 
     private SliceOutput(Path log, String slice, int[] ends) {
         this.log = log;
         this.slice = slice;
+        this.readEnd = ends[0];
+        this.input = new FileInputStream(Posix.adopt(readEnd));
         this.writeEnd = ends[1];
         // A platform thread: reading from a file descriptor would pin a virtual thread's carrier.
         this.reader =
@@ -54,7 +64,7 @@ final class SliceOutput {
                         .daemon()
                         .name("output-" + slice)
                         .stackSize(STACK_BYTES)
-                        .unstarted(() -> copy(ends[0]));
+                        .unstarted(this::copy);
     }
 
     /**
@@ -95,17 +105,57 @@ final class SliceOutput {
         return last.substring(Math.max(0, last.length() - chars));
     }
 
-    private void copy(int readEnd) {
-        try (Reader in =
-                new InputStreamReader(
-                        new FileInputStream(Posix.adopt(readEnd)), StandardCharsets.UTF_8)) {
-            char[] buffer = new char[KEPT_CHARS / 2];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                add(filter.apply(new String(buffer, 0, count)));
+    /** Logs what a frozen slice has printed, so that its next claim starts with empty limits. */
+    synchronized void flush() {
+        boolean open = !ended;
+        while (open && Posix.awaitReadable(readEnd, 0)) {
+            open = read();
+        }
+        finish();
+        last.setLength(0);
+        filter = UnaryOperator.identity();
+    }
+
+    private void copy() {
+        try (input) {
+            boolean open = true;
+            while (open) {
+                // Wait without the lock, and read only what a flush has left.
+                Posix.awaitReadable(readEnd, Integer.MAX_VALUE);
+                synchronized (this) {
+                    open = !Posix.awaitReadable(readEnd, 0) || read();
+                    ended = !open;
+                }
             }
         } catch (IOException e) {
-            // The peer broke the socket; keep what was read.
+            // The descriptor is released even if closing it fails.
         }
+        finish();
+    }
+
+    /** Copies pending bytes, and returns false at the end of the output. */
+    private boolean read() {
+        try {
+            int count = input.read(bytes.array(), bytes.position(), bytes.remaining());
+            if (count < 0) {
+                return false;
+            }
+            // The bytes of an incomplete character stay in the buffer.
+            CharBuffer text = CharBuffer.allocate(bytes.capacity());
+            decoder.decode(bytes.position(bytes.position() + count).flip(), text, false);
+            bytes.compact();
+            if (text.flip().hasRemaining()) {
+                add(filter.apply(text.toString()));
+            }
+            return true;
+        } catch (IOException e) {
+            // The peer broke the socket; keep what was read.
+            return false;
+        }
+    }
+
+    /** Logs the tail. */
+    private synchronized void finish() {
         add(filter.apply(""));
         long more = length - KEPT_CHARS;
         if (more > KEPT_CHARS) {
@@ -113,6 +163,7 @@ final class SliceOutput {
             append("\n... " + out + " characters of " + slice + " omitted ...\n");
         }
         append(end(Math.clamp(more, 0, KEPT_CHARS)));
+        length = 0;
     }
 
     private void add(String text) {

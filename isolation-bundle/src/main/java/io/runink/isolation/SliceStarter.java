@@ -8,6 +8,7 @@ import io.runink.isolation.cgroup.CgroupFiles;
 import io.runink.isolation.cgroup.CgroupLeaf;
 import io.runink.isolation.cgroup.CgroupTree;
 import io.runink.isolation.error.IsolationError;
+import io.runink.isolation.reuse.SliceAccess;
 import io.runink.isolation.sandbox.ProgramFiles;
 import io.runink.isolation.sandbox.ProgramNetwork;
 import io.runink.isolation.sandbox.SandboxCommand;
@@ -148,6 +149,7 @@ final class SliceStarter {
         Map<Integer, Integer> descriptors =
                 new TreeMap<>(Map.of(0, nothing, 1, printed, 2, printed, CONTROL, control));
         LaunchSpec.Foreign foreign = spec.foreign();
+        SliceAccess access = foreign == null ? access(descriptors) : null;
         if (foreign != null) {
             descriptors.putAll(descriptors(foreign, uid));
         }
@@ -159,7 +161,11 @@ final class SliceStarter {
                 }
             }
             int child = dependencies.spawner().spawn(dependencies.chain().plain(spec), descriptors);
-            return slice(new StartedSlice.Parts(child, child, uid, false), channel, output, leaf);
+            return slice(
+                    new StartedSlice.Parts(child, child, uid, false, access),
+                    channel,
+                    output,
+                    leaf);
         }
         channel.nameSenders();
         descriptors.put(
@@ -177,11 +183,26 @@ final class SliceStarter {
         }
         try {
             long pid = handshake(channel, output, uid, leaf);
-            return slice(new StartedSlice.Parts(child, pid, uid, true), channel, output, leaf);
+            return slice(
+                    new StartedSlice.Parts(child, pid, uid, true, access), channel, output, leaf);
         } catch (RuninkException e) {
             Posix.kill(-child, SIGKILL);
             Posix.await(child);
             throw e;
+        }
+    }
+
+    private SliceAccess access(Map<Integer, Integer> descriptors) {
+        try {
+            return SliceAccess.of(spec, descriptors);
+        } catch (IOException e) {
+            throw IsolationError.BIND.exception(
+                    "the files of slice '"
+                            + spec.name()
+                            + "' cannot be read ("
+                            + IsolationError.reason(e)
+                            + ")",
+                    "check the installation, and that /proc is mounted");
         }
     }
 

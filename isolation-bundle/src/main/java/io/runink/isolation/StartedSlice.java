@@ -2,9 +2,12 @@ package io.runink.isolation;
 
 import io.runink.api.slice.SliceUsage;
 import io.runink.isolation.cgroup.CgroupLeaf;
+import io.runink.isolation.reuse.Freezer;
+import io.runink.isolation.reuse.SliceAccess;
 import io.runink.posix.Exit;
 import io.runink.posix.Posix;
 import io.runink.spi.isolation.ControlChannel;
+import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import java.time.Duration;
@@ -29,8 +32,9 @@ final class StartedSlice implements SliceProcess {
      * @param uid the command's host user
      * @param sandboxed whether wrapper processes are between the two; they report a signal as exit
      *     status 128 + signal
+     * @param access what the slice may retain between claims; null for an external program
      */
-    record Parts(int child, long pid, long uid, boolean sandboxed) {}
+    record Parts(int child, long pid, long uid, boolean sandboxed, @Nullable SliceAccess access) {}
 
     /** HotSpot's exit status for {@code -XX:+ExitOnOutOfMemoryError}; a step may also use it. */
     private static final int HEAP_EXHAUSTED_STATUS = 3;
@@ -54,7 +58,14 @@ final class StartedSlice implements SliceProcess {
     private final Consumer<StartedSlice> closed;
     private final CompletableFuture<SliceExit> exit = new CompletableFuture<>();
     private final Object lock = new Object();
+    private final @Nullable Freezer freezer;
     private boolean reaped;
+
+    /** The time for which earlier claims were throttled. */
+    private volatile long throttledBefore;
+
+    /** The addresses that an earlier claim added to the loopback interface. */
+    private volatile @Nullable List<String> listening;
 
     StartedSlice(
             Parts parts,
@@ -69,6 +80,7 @@ final class StartedSlice implements SliceProcess {
         this.leaf = leaf;
         this.loopback = loopback;
         this.closed = closed;
+        this.freezer = parts.access() == null ? null : new Freezer(parts.pid(), parts.access());
     }
 
     /** Starts waiting for the slice to exit. */
@@ -109,7 +121,10 @@ final class StartedSlice implements SliceProcess {
         int told = end.status() - SIGNAL_BASE;
         boolean signalled = parts.sandboxed() && told > 0 && told <= SIGNAL_MAX;
         int signal = signalled ? told : end.signal();
-        int status = signal == 0 ? end.status() : 0;
+        return measured(signal == 0 ? end.status() : 0, signal);
+    }
+
+    private SliceExit measured(int status, int signal) {
         if (leaf == null) {
             return new SliceExit(status, signal, false, 0);
         }
@@ -118,7 +133,7 @@ final class StartedSlice implements SliceProcess {
                 signal,
                 leaf.outOfMemory(),
                 leaf.peakBytes(),
-                leaf.throttledMillis(),
+                leaf.throttledMillis() - throttledBefore,
                 leaf.processesRefused());
     }
 
@@ -169,9 +184,35 @@ final class StartedSlice implements SliceProcess {
 
     @Override
     public void allowListening(List<String> addresses) {
-        if (parts.sandboxed()) {
+        if (parts.sandboxed() && !addresses.equals(listening)) {
             loopback.allowListening(parts.pid(), addresses);
+            listening = List.copyOf(addresses);
         }
+    }
+
+    @Override
+    public ReleaseCheck release(boolean virtualThreads) {
+        if (freezer == null) {
+            return ReleaseCheck.failed("it is an external program");
+        }
+        SliceExit claim = measured(0, 0);
+        if (claim.outOfMemory() || claim.processesRefused() > 0) {
+            return new ReleaseCheck(claim, 0, List.of("it has reached a resource limit"));
+        }
+        ReleaseCheck check = freezer.freeze(claim, virtualThreads);
+        if (check.passed()) {
+            output.flush();
+        }
+        return check;
+    }
+
+    @Override
+    public boolean resume() {
+        if (leaf != null) {
+            leaf.resetPeak();
+            throttledBefore = leaf.throttledMillis();
+        }
+        return freezer != null && freezer.thaw();
     }
 
     @Override

@@ -192,6 +192,7 @@ final class Agent implements RunMonitor, AutoCloseable {
     }
 
     private void onChange(Barn.Change change) {
+        context.services().slices().follow(change.record());
         copies.follow(change.record());
         guests.follow(change);
         files.follow(change.record());

@@ -1,6 +1,7 @@
 package io.runink.agent;
 
 import io.runink.agent.command.CommandLauncher;
+import io.runink.agent.slice.PoolMemory;
 import io.runink.agent.slice.PoolPolicy;
 import io.runink.agent.slice.PressureStall;
 import io.runink.agent.slice.SliceLauncher;
@@ -13,18 +14,14 @@ import io.runink.api.plugin.Plugins;
 import io.runink.api.run.SlicePool;
 import io.runink.api.slice.LiveSlice;
 import io.runink.api.slice.SliceMonitor;
-import io.runink.api.synth.Synthesizer;
 import io.runink.spi.isolation.Launcher;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * Provides the warm pool as a separate service. It does not depend on the Barn, so slices can start
@@ -36,27 +33,24 @@ public final class SlicePoolComponent implements SlicePool, SliceMonitor {
     private final WarmPool slices;
     private final CommandLauncher commands;
 
-    /** Generates warm-up rows for idle slices. Without it, they use generic rows. */
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable Synthesizer synthesizer;
-
     @Activate
     public SlicePoolComponent(
             @Reference KernelInfo kernel,
             @Reference Launcher launcher,
-            @Reference Plugins plugins) {
-        // A single-command kernel exits before a warm slice could be used.
-        long budget =
-                kernel.stays()
-                        ? Math.min(PoolPolicy.BUDGET_BYTES_MAX, SystemMemory.available() / 8)
-                        : 0;
+            @Reference Plugins plugins,
+            @Reference NodeSettings settings) {
+        long automatic = Math.min(PoolPolicy.BUDGET_BYTES_MAX, SystemMemory.available() / 8);
+        // A single-command kernel exits before a slice could be used again.
+        LongSupplier budget =
+                () -> kernel.stays() ? settings.idleSliceBytes().orElse(automatic) : 0;
         this.slices =
                 new WarmPool(
                         new SliceLauncher(kernel, launcher, plugins),
                         Clock.systemUTC(),
-                        budget,
-                        PressureStall::now,
-                        () -> Optional.ofNullable(synthesizer));
+                        new PoolMemory(budget, SystemMemory::total, PressureStall::now));
+        if (kernel.stays()) {
+            slices.start();
+        }
         this.commands = new CommandLauncher(kernel, launcher);
     }
 
@@ -68,6 +62,11 @@ public final class SlicePoolComponent implements SlicePool, SliceMonitor {
     @Override
     public void prepare(List<SlicePlan> planned, IsolationLevel isolation, long inputBytes) {
         slices.prepare(planned, isolation, inputBytes);
+    }
+
+    @Override
+    public boolean retire(String herd) {
+        return slices.retire(herd);
     }
 
     @Override

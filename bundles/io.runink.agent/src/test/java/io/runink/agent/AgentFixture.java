@@ -1,5 +1,8 @@
 package io.runink.agent;
 
+import io.runink.api.contract.DataType;
+import io.runink.api.contract.Field;
+import io.runink.api.contract.Contract;
 import io.runink.agent.command.CommandLauncher;
 import io.runink.agent.depot.FileFetcher;
 import io.runink.agent.depot.RunReplica;
@@ -7,6 +10,7 @@ import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.run.RunServices;
 import io.runink.agent.runtime.NodeRuntimes;
 import io.runink.agent.runtime.RuntimeSettings;
+import io.runink.agent.slice.PoolMemory;
 import io.runink.agent.slice.PressureStall;
 import io.runink.agent.slice.ScriptedSlice;
 import io.runink.agent.slice.ScriptedStore;
@@ -49,7 +53,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -62,13 +65,16 @@ import org.jspecify.annotations.Nullable;
 /** An agent on an in-memory Barn, whose slices are scripted threads. */
 public final class AgentFixture implements AutoCloseable {
 
+    private static final Contract CONTRACT = new Contract("C", "c", "1.0.0", "", "",
+ List.of(new Field("id", "id", DataType.of(DataType.Kind.STRING), false, null, null)), List.of(), null, null, null);
+
     private Dag dag() {
         return new Dag(
                 Dag.FORMAT,
                 "s",
                 "h",
                 new TreeMap<>(),
-                List.of(PlaceholderRows.CONTRACT),
+                List.of(CONTRACT),
                 List.of(
                         new Node.Source("source", "json://in.json", "C", true),
                         new Node.Sink("sink", "json://out.json", "C"),
@@ -137,9 +143,11 @@ public final class AgentFixture implements AutoCloseable {
                 new WarmPool(
                         new SliceLauncher(kernel(), new ScriptedLauncher(), new InstalledPlugins()),
                         Clock.systemUTC(),
-                        poolBytes,
-                        () -> PressureStall.NONE,
-                        () -> Optional.of(new PlaceholderRows()));
+                        new PoolMemory(
+                                () -> poolBytes, () -> Long.MAX_VALUE, () -> PressureStall.NONE));
+        if (poolBytes > 0) {
+            pool.start();
+        }
         agent = agent();
     }
 
@@ -235,7 +243,7 @@ public final class AgentFixture implements AutoCloseable {
     }
 
     /** Returns a run that is not placed yet. */
-    RunRecord record(String run) {
+    public RunRecord record(String run) {
         return record(run, RunStatus.PENDING, List.of(), null);
     }
 
@@ -332,9 +340,7 @@ public final class AgentFixture implements AutoCloseable {
                 // The replacement slice succeeds.
                 scripts.put(marker, ScriptedSlice.Script.WORK);
             }
-            ScriptedSlice slice =
-                    new ScriptedSlice(
-                            script, store, spec.command().contains("-Drunink.rehearse=true"));
+            ScriptedSlice slice = new ScriptedSlice(script, store);
             slice.atClaim = () -> atClaim.accept(spec);
             slices.add(slice);
             return slice;

@@ -62,6 +62,7 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(Dag.class, Set.of("proposal", "placement", "parameters")),
                     Map.entry(Authority.class, Set.of("role")),
                     Map.entry(Field.class, Set.of("maskTo", "was")),
+                    Map.entry(RunReport.StepFigures.class, Set.of("earlierClaims")),
                     Map.entry(RunReport.Output.class, Set.of("changes")),
                     Map.entry(Node.Dlq.class, Set.of("options")),
                     Map.entry(RunRecord.Publication.class, Set.of("access")),

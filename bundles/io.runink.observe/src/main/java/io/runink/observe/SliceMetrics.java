@@ -21,11 +21,16 @@ final class SliceMetrics {
                     .tag("state", state.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
+        claims(registry, monitor, "reused", PoolFigures::reused);
         claims(registry, monitor, "warm", PoolFigures::warm);
         claims(registry, monitor, "cold", PoolFigures::cold);
         claims(registry, monitor, "fallback", PoolFigures::fallbacks);
+        FunctionCounter.builder(
+                        "runink.slices.failed.checks", monitor, it -> it.pool().failedChecks())
+                .description("Slices that were not reused because they failed the release check")
+                .register(registry);
         Gauge.builder("runink.slices.parked", monitor, it -> it.pool().parkedBytes())
-                .description("Memory used by idle, warm slices")
+                .description("Memory used by idle and warm slices")
                 .baseUnit("bytes")
                 .register(registry);
     }

@@ -8,6 +8,7 @@ import io.runink.api.web.SignIn;
 import io.runink.operations.engine.EngineCheck;
 import io.runink.operations.engine.EngineStore;
 import io.runink.operations.node.HomeChecks;
+import io.runink.operations.node.SliceReuseCheck;
 import io.runink.service.Caller;
 import io.runink.service.Services;
 import io.runink.service.cluster.DiagnosticsService;
@@ -48,6 +49,7 @@ public final class DefaultDiagnosticsService implements DiagnosticsService {
         List<Capabilities.Fact> checks =
                 new ArrayList<>(new HomeChecks(new ServiceContext(services, caller)).all());
         checks.addAll(machine.facts());
+        checks.add(SliceReuseCheck.of(new ServiceContext(services, caller), checks));
         return new MachineChecks(strongest(machine), levels, checks, machine);
     }
 

@@ -18,6 +18,7 @@ public final class StreamSockets {
     private static final int SOCK_STREAM = 1;
     private static final int SOCK_CLOEXEC = 0x8_0000;
     private static final int SOL_SOCKET = 1;
+    private static final int SO_REUSEADDR = 2;
     private static final int SO_TYPE = 3;
     private static final int SO_LINGER = 13;
     private static final int SO_ACCEPTCONN = 30;
@@ -50,6 +51,8 @@ public final class StreamSockets {
             ByteBuffer fields = name.asByteBuffer().order(ByteOrder.nativeOrder());
             fields.putShort((short) AF_INET).order(ByteOrder.BIG_ENDIAN);
             fields.putShort((short) port).put(address);
+            // A reused slice listens again while connections of its last claim are in TIME_WAIT.
+            set(fd, SOL_SOCKET, SO_REUSEADDR, 1);
             int answer = Libc.BIND.call(fd, name.address(), ADDRESS_BYTES);
             if (answer >= 0) {
                 answer = Libc.LISTEN.call(fd, BACKLOG);

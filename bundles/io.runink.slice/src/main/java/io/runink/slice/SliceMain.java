@@ -9,7 +9,9 @@ import io.runink.slice.plugin.SlicePlugins;
 import io.runink.spi.exchange.Exchange;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.Supplier;
 
 /** The entry point of a slice process. */
 @ServiceConsumer(value = Exchange.class, resolution = "optional")
@@ -20,35 +22,35 @@ public final class SliceMain {
 
     private SliceMain() {}
 
-    /**
-     * Runs a slice on descriptor 3, with the plugins in the directory {@code runink.plugins}. The
-     * slice warms up first if {@code runink.rehearse} is true.
-     */
+    /** Runs a slice on descriptor 3, with the plugins in the directory {@code runink.plugins}. */
     public static void main(String[] arguments) {
         Path plugins = Path.of(System.getProperty("runink.plugins", "/runink/plugins"));
         StepOutput.capture(SelfTime::running);
-        int exit = run(CONTROL, plugins, Boolean.getBoolean("runink.rehearse"));
+        int exit = run(CONTROL, () -> SlicePlugins.load(plugins));
         // Halt: threads may still be blocked on streams whose other ends remain open.
         Runtime.getRuntime().halt(exit);
     }
 
     /**
-     * Runs a slice in this JVM.
+     * Runs a slice in this JVM, which may run others at the same time.
      *
      * @param control the descriptor of the control channel, closed when the slice finishes
-     * @param plugins the plugin directory
-     * @param rehearses whether to warm up before the claim arrives
-     * @return the exit status for the process
+     * @param folder the directory of the plugins' jars
+     * @param plugins the class loader of each plugin, named after it
+     * @return the exit status
      */
-    public static int run(int control, Path plugins, boolean rehearses) {
+    public static int run(int control, Path folder, List<ClassLoader> plugins) {
+        return run(control, () -> SlicePlugins.load(folder, plugins));
+    }
+
+    static int run(int control, Supplier<SlicePlugins> plugins) {
         try (PosixLink link = new PosixLink(control)) {
             Exchange exchange =
                     ServiceLoader.load(Exchange.class, SliceMain.class.getClassLoader())
                             .findFirst()
                             .orElseThrow(() ->
                                     Failures.claim("no exchange implementation is available"));
-            return new SliceRuntime(link, () -> SlicePlugins.load(plugins), exchange)
-                    .run(rehearses);
+            return new SliceRuntime(link, plugins, exchange).run();
         } catch (IOException | RuntimeException | Error e) {
             Failures.log("the slice cannot communicate with its agent", e);
             return 1;

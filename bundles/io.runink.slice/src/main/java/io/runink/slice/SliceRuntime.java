@@ -1,111 +1,95 @@
 package io.runink.slice;
 
-import io.runink.api.error.Problem;
-import io.runink.api.run.RunReport;
 import io.runink.api.slice.Claim;
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMessage;
-import io.runink.api.slice.SliceMessage.Abort;
-import io.runink.api.slice.SliceMessage.Commit;
-import io.runink.api.slice.SliceMessage.Failed;
-import io.runink.api.slice.SliceMessage.Leave;
 import io.runink.api.slice.SliceMessage.Parked;
-import io.runink.api.slice.SliceMessage.Progress;
 import io.runink.api.slice.SliceMessage.Ready;
-import io.runink.api.slice.SliceMessage.Working;
+import io.runink.api.slice.SliceMessage.Released;
 import io.runink.json.Json;
-import io.runink.slice.assembly.PipelineBuilder;
-import io.runink.slice.assembly.SinkTasks;
-import io.runink.slice.assembly.SliceContext;
-import io.runink.slice.engine.EngineRun;
+import io.runink.slice.ClaimExecution.End;
 import io.runink.slice.error.Failures;
 import io.runink.slice.host.ControlLink;
 import io.runink.slice.host.ControlLink.Mail;
 import io.runink.slice.host.Grant;
-import io.runink.slice.host.GrantedSecrets;
-import io.runink.slice.host.Grants;
 import io.runink.slice.host.StepOutput;
-import io.runink.slice.pipeline.SliceWork;
-import io.runink.slice.plugin.MemoryBudget;
 import io.runink.slice.plugin.SlicePlugins;
-import io.runink.slice.task.TaskChannel;
 import io.runink.slice.warmup.WarmUp;
 import io.runink.spi.exchange.Exchange;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.memory.RootAllocator;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Implements a slice's life cycle: ready, claimed, working, prepared, then committed or aborted.
- * The slice participates in a two-phase commit: it votes by preparing, and the agent's final
- * message is the decision.
- */
+/** Serves claims, one at a time, until one fails or is not reusable, or the agent is gone. */
 final class SliceRuntime {
-
-    /** Frequent enough for a live progress display. */
-    private static final long PROGRESS_MILLIS = 500;
 
     private final ControlLink link;
     private final Supplier<SlicePlugins> plugins;
     private final Exchange exchange;
-    private final TaskChannel task;
-
-    /** The agent's final message (commit, leave or abort), or empty if the agent is gone. */
-    private final CompletableFuture<Optional<SliceMessage>> lastWord = new CompletableFuture<>();
 
     SliceRuntime(ControlLink link, Supplier<SlicePlugins> plugins, Exchange exchange) {
         this.link = link;
         this.plugins = plugins;
         this.exchange = exchange;
-        this.task = new TaskChannel(link);
     }
 
-    /**
-     * Runs the slice and returns the exit status.
-     *
-     * @param rehearses whether to warm up first, which would delay a claim that is already pending
-     */
-    int run(boolean rehearses) throws IOException {
+    /** Runs the slice and returns the exit status. */
+    int run() throws IOException {
+        // Before the plugins are loaded, so that their threads do not count as the JVM's own.
+        JvmState initial = JvmState.capture();
         SlicePlugins loaded;
         try {
             loaded = plugins.get();
         } catch (RuntimeException e) {
-            return failed("", e, null);
+            SlicePlugins none = SlicePlugins.of(List.of(), List.of(), List.of());
+            return new ClaimExecution(link, none, exchange).failed("", e, null).exitStatus();
         }
         send(new Ready(ProcessHandle.current().pid()));
-        if (rehearses) {
-            return rehearsed(loaded);
-        }
-        Optional<Mail> mail = link.receive();
+        Optional<Mail> mail = firstClaim(loaded);
         StepOutput.connect(link);
-        return claimed(mail, loaded);
+        for (; mail.isPresent(); mail = link.receive()) {
+            ClaimExecution execution = new ClaimExecution(link, loaded, exchange);
+            List<Grant> descriptors = mail.get().grants();
+            Optional<Claim> claim = execution.read(mail.get());
+            if (claim.filter(Claim::reusable).isEmpty()) {
+                return claim.map(it -> execution.execute(it, descriptors))
+                        .orElse(End.FAILED)
+                        .exitStatus();
+            }
+            JvmState.Restoration restoration = initial.before(claim.get());
+            // Thread-local values end with this thread.
+            End end =
+                    CompletableFuture.supplyAsync(
+                                    () -> execution.execute(claim.get(), descriptors),
+                                    Thread.ofPlatform().name("runink-claim").daemon()::start)
+                            .join();
+            if (end != End.SUCCEEDED) {
+                return end.exitStatus();
+            }
+            send(new Released(restoration.restore()));
+        }
+        return 0;
     }
 
-    /** Warms up until the claim arrives, executes it, and returns the exit status. */
-    private int rehearsed(SlicePlugins loaded) throws IOException {
-        Optional<Mail> told = link.receive();
-        if (told.isEmpty()) {
-            return 0;
-        }
-        RehearsalPlan plan = Json.read(told.get().message(), RehearsalPlan.class);
-        WarmUp rehearsal = rehearsal(loaded, exchange);
-        Thread.ofPlatform().name("rehearsal").daemon().start(() -> rehearse(rehearsal, plan));
+    /** Waits for the first claim, and warms up meanwhile if the agent requests that. */
+    private Optional<Mail> firstClaim(SlicePlugins loaded) throws IOException {
+        byte[] request = Json.bytes(new SliceMessage.WarmUp());
         Optional<Mail> mail = link.receive();
-        rehearsal.stop();
-        StepOutput.connect(link);
-        return claimed(mail, loaded);
+        if (mail.filter(it -> Arrays.equals(it.message(), request)).isEmpty()) {
+            return mail;
+        }
+        WarmUp warmUp = rehearsal(loaded, exchange);
+        Thread.ofPlatform().name("rehearsal").daemon().start(() -> rehearse(warmUp));
+        Optional<Mail> claim = link.receive();
+        warmUp.stop();
+        return claim;
     }
 
-    private void rehearse(WarmUp rehearsal, RehearsalPlan plan) {
+    private void rehearse(WarmUp warmUp) {
         try {
-            if (rehearsal.run(plan)) {
+            if (warmUp.run()) {
                 send(new Parked());
             }
         } catch (IOException | RuntimeException e) {
@@ -118,173 +102,14 @@ final class SliceRuntime {
     static WarmUp rehearsal(SlicePlugins plugins, Exchange exchange) {
         return new WarmUp(
                 plugins,
-                (link, all) ->
-                        new SliceRuntime(link, () -> all, exchange).claimed(link.receive(), all));
-    }
-
-    /** Executes a claim and returns the exit status. */
-    int claimed(Optional<Mail> mail, SlicePlugins loaded) throws IOException {
-        if (mail.isEmpty()) {
-            // The slice was started in advance and never needed.
-            return 0;
-        }
-        Claim claim;
-        Grants grants;
-        try {
-            claim = read(mail.get().message());
-            grants = new Grants(claim, mail.get().grants());
-        } catch (RuntimeException e) {
-            mail.get().grants().forEach(Grant::close);
-            return failed("", e, null);
-        }
-        int exit = work(claim, grants, loaded);
-        if (exit != 0) {
-            grants.cancel();
-        }
-        grants.close();
-        return exit;
-    }
-
-    private static Claim read(byte[] message) {
-        try {
-            return Json.read(message, Claim.class);
-        } catch (IllegalArgumentException e) {
-            throw Failures.claim("the claim cannot be read");
-        }
-    }
-
-    private int work(Claim claim, Grants grants, SlicePlugins loaded) {
-        Thread reporter = null;
-        SliceWork begun = null;
-        // Not closed after a failure: threads that are still reading may hold its buffers.
-        BufferAllocator allocator = new RootAllocator(MemoryBudget.allocatorBytes(claim));
-        try (GrantedSecrets secrets = new GrantedSecrets(grants)) {
-            Optional<FlightRecorder> recorder = FlightRecorder.begin(grants);
-            SliceContext context =
-                    new SliceContext(
-                            claim,
-                            grants,
-                            secrets,
-                            grants.network(),
-                            loaded,
-                            exchange,
-                            allocator,
-                            null,
-                            task);
-            if (!claim.tasks().isEmpty()) {
-                committed(SinkTasks.run(context));
-                return 0;
-            }
-            SliceWork run =
-                    claim.slice().engine() == null
-                            ? new SliceRun(PipelineBuilder.build(context))
-                            : new EngineRun(context);
-            if (run instanceof SliceRun) {
-                secrets.retain(context.remoteSecrets());
-            }
-            begun = run;
-            send(new Working());
-            listen(run);
-            reporter =
-                    Thread.ofPlatform().name("runink-progress").daemon().start(() -> report(run));
-            run.run();
-            SliceMessage prepared = run.prepare();
-            recorder.ifPresent(FlightRecorder::end);
-            stop(reporter);
-            send(prepared);
-            switch (lastWord.join().orElse(new Abort())) {
-                case Commit commit -> {
-                    run.commit(commit.token());
-                    committed(run.changes());
-                }
-                case Leave _ -> run.leave();
-                default -> run.abort();
-            }
-            allocator.close();
-            return 0;
-        } catch (CancellationException e) {
-            stop(reporter);
-            return 1;
-        } catch (IOException | RuntimeException | Error e) {
-            stop(reporter);
-            return failed(claim.slice().nodes().getFirst(), e, begun);
-        }
-    }
-
-    private void committed(Map<String, RunReport.Changes> changes) throws IOException {
-        if (!changes.isEmpty()) {
-            send(new SliceMessage.Committed(changes));
-        }
-    }
-
-    /** Waits for the agent's final message in the background; an abort cancels the running work. */
-    private void listen(SliceWork run) {
-        Thread.ofPlatform()
-                .name("runink-control")
-                .daemon()
-                .start(() -> {
-                    Optional<SliceMessage> word = Optional.empty();
-                    try {
-                        word = finalMessage();
-                    } catch (IOException | RuntimeException e) {
-                        Failures.log("cannot read the agent's final message", e);
-                    }
-                    boolean abort = word.orElse(new Abort()) instanceof Abort;
-                    lastWord.complete(word);
-                    if (abort) {
-                        task.cancel();
-                        run.cancel();
-                    }
+                (link, all) -> {
+                    ClaimExecution execution = new ClaimExecution(link, all, exchange);
+                    link.receive()
+                            .ifPresent(mail ->
+                                    execution
+                                            .read(mail)
+                                            .ifPresent(it -> execution.execute(it, mail.grants())));
                 });
-    }
-
-    private Optional<SliceMessage> finalMessage() throws IOException {
-        while (true) {
-            Optional<SliceMessage> message =
-                    link.receive().map(it -> Json.read(it.message(), SliceMessage.class));
-            if (!(message.orElse(null) instanceof SliceMessage.TaskCall call)) {
-                return message;
-            }
-            task.accept(call);
-        }
-    }
-
-    private void report(SliceWork run) {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(PROGRESS_MILLIS);
-                send(new Progress(run.figures()));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException e) {
-            Failures.log("progress cannot be reported", e);
-        }
-    }
-
-    private static void stop(@Nullable Thread reporter) {
-        if (reporter == null) {
-            return;
-        }
-        reporter.interrupt();
-        try {
-            reporter.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private int failed(String node, Throwable thrown, @Nullable SliceWork run) {
-        if (!link.abandoned()) {
-            Failures.log("the slice failed", thrown);
-        }
-        List<Problem> problems = Failures.problems(thrown);
-        try {
-            send(new Failed(node, problems, run == null ? List.of() : run.broken()));
-        } catch (IOException | RuntimeException e) {
-            Failures.log("the failure cannot be reported", e);
-        }
-        return 1;
     }
 
     private void send(SliceMessage message) throws IOException {

@@ -1,6 +1,5 @@
 package io.runink.slice;
 
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMessage;
 import io.runink.json.Json;
 import io.runink.posix.Posix;
@@ -28,8 +27,10 @@ public final class SliceTraining {
     public static void main(String[] arguments) throws InterruptedException, IOException {
         Path plugins = Path.of(System.getProperty("runink.plugins", "/runink/plugins"));
         int[] ends = Posix.datagramPair();
-        Thread slice = Thread.ofPlatform().start(() -> SliceMain.run(ends[1], plugins, true));
-        Posix.sendText(ends[0], Json.bytes(RehearsalPlan.ANY), List.of(), SEND_MILLIS_MAX);
+        Thread slice =
+                Thread.ofPlatform()
+                        .start(() -> SliceMain.run(ends[1], () -> SlicePlugins.load(plugins)));
+        Posix.sendText(ends[0], Json.bytes(new SliceMessage.WarmUp()), List.of(), SEND_MILLIS_MAX);
         SliceMessage said;
         do {
             byte[] message = Posix.receiveText(ends[0], MESSAGE_BYTES_MAX).orElseThrow().message();

@@ -112,7 +112,7 @@ final class SliceErrorTest {
                                 new Mail("{".getBytes(StandardCharsets.UTF_8), List.of()));
                     }
                 };
-        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run(false))
+        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run())
                 .isEqualTo(1);
         assertThat(sent.getLast())
                 .isInstanceOfSatisfying(
@@ -132,8 +132,7 @@ final class SliceErrorTest {
                         return Optional.empty();
                     }
                 };
-        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run(false))
-                .isZero();
+        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run()).isZero();
     }
 
     @Test

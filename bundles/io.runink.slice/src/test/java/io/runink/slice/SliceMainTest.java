@@ -6,6 +6,7 @@ import io.runink.posix.Posix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,7 @@ final class SliceMainTest {
         Path socket = Files.readSymbolicLink(descriptor);
         Posix.close(ends[0]);
 
-        SliceMain.run(ends[1], plugins, false);
+        SliceMain.run(ends[1], plugins, List.of());
 
         // The descriptor number may have been reused for another file.
         assertThat(Files.exists(descriptor) && Files.readSymbolicLink(descriptor).equals(socket))

@@ -239,7 +239,7 @@ public final class TestAgent {
                         try {
                             exit =
                                     new SliceRuntime(member, () -> plugins, new ArrowExchange())
-                                            .run(false);
+                                            .run();
                         } catch (IOException e) {
                             Failures.log("test slice", e);
                         } finally {

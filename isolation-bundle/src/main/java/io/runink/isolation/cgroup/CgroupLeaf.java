@@ -71,7 +71,7 @@ public record CgroupLeaf(List<Path> folders, Path memory, Optional<Path> unified
                 CgroupFiles.write(file, text);
             }
         } catch (RuninkException e) {
-            // The cgroup was just removed. The weight is only a scheduling hint, not a limit.
+            // The cgroup was just removed. None of these settings is a limit.
             return;
         }
     }
@@ -81,6 +81,11 @@ public record CgroupLeaf(List<Path> folders, Path memory, Optional<Path> unified
         return CgroupFiles.number(memory.resolve("memory.peak"))
                 .orElseGet(() ->
                         CgroupFiles.number(memory.resolve("memory.max_usage_in_bytes")).orElse(0));
+    }
+
+    /** Starts a new measurement of the peak. Has no effect with version 2. */
+    public void resetPeak() {
+        writeIfThere(memory.resolve("memory.max_usage_in_bytes"), "0");
     }
 
     /** Returns whether the kernel killed a process for exceeding the memory limit. */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LevelProbe {
 
-    private static final Resources SMALL = new Resources(64L * 1024 * 1024, 1000, 16);
+    static final Resources SMALL = new Resources(64L * 1024 * 1024, 1000, 16);
     private static final long END_SECONDS = 20;
 
     private final Machine machine;

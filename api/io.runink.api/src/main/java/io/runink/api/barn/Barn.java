@@ -59,6 +59,14 @@ public interface Barn {
     }
 
     /**
+     * Returns, without waiting, whether every node is known to support all features of this
+     * version.
+     */
+    default boolean upgraded() {
+        return alone();
+    }
+
+    /**
      * Delivers every change after a revision, in order, on one thread. If the node was disconnected
      * for a long time, one {@link BarnRecord.Compacted} may replace the missed changes; there are
      * no other gaps.

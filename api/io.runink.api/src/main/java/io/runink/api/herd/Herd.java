@@ -67,6 +67,9 @@ public record Herd(
     /** The label that lists the {@link #runtimes}, stored like {@link #ENGINES}. */
     public static final String RUNTIMES = "grants.runtimes";
 
+    /** The label that stores the policy {@code reuse-slices}, like {@link #ENGINES}. */
+    public static final String REUSE_SLICES = "policy.reuse-slices";
+
     /** DNS label rules (RFC 1123), so that a name can be a cgroup, a file and a host name. */
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -244,6 +247,29 @@ public record Herd(
     /** Returns whether built-in code may share a slice when isolation would protect nothing. */
     public boolean sharesSlice() {
         return shared != null;
+    }
+
+    /** Returns whether a slice may serve successive runs. Without the policy, it may not. */
+    public boolean reusesSlices() {
+        return Boolean.parseBoolean(labels.get(REUSE_SLICES));
+    }
+
+    /** Returns a copy whose slices may serve successive runs. */
+    public Herd reusingSlices() {
+        SortedMap<String, String> all = new TreeMap<>(labels);
+        all.put(REUSE_SLICES, "true");
+        return new Herd(
+                name,
+                all,
+                quota,
+                isolation,
+                slicePerStep,
+                commands,
+                hosts,
+                shared,
+                weight,
+                guaranteed,
+                environment);
     }
 
     /** Returns the engines that its scenarios may use, although slices are not isolated there. */

@@ -1,6 +1,6 @@
 /** Tenants, their quotas and policies. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.runink.api.herd;
 

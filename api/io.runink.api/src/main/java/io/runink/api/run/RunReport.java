@@ -268,6 +268,7 @@ public record RunReport(
      *     0 if it has no cgroup
      * @param plugins the builds that produced its rows, each as {@code name version sha256}; empty
      *     in reports of earlier versions
+     * @param earlierClaims the number of claims that a reused slice had served; null for a new one
      */
     public record StepFigures(
             String step,
@@ -283,10 +284,45 @@ public record RunReport(
             long memoryPeakBytes,
             long memoryLimitBytes,
             long throttledMillis,
-            List<String> plugins) {
+            List<String> plugins,
+            @Nullable Integer earlierClaims) {
 
         public StepFigures {
             plugins = plugins == null ? List.of() : List.copyOf(plugins);
+        }
+
+        /** Creates the statistics of a node in a new slice. */
+        public StepFigures(
+                String step,
+                String slice,
+                long pid,
+                long uid,
+                String isolation,
+                long rowsIn,
+                long rowsOut,
+                long rejected,
+                long batches,
+                long millis,
+                long memoryPeakBytes,
+                long memoryLimitBytes,
+                long throttledMillis,
+                List<String> plugins) {
+            this(
+                    step,
+                    slice,
+                    pid,
+                    uid,
+                    isolation,
+                    rowsIn,
+                    rowsOut,
+                    rejected,
+                    batches,
+                    millis,
+                    memoryPeakBytes,
+                    memoryLimitBytes,
+                    throttledMillis,
+                    plugins,
+                    null);
         }
     }
 

@@ -70,6 +70,9 @@ public record RunRequest(
     /** The {@code task} of a first attempt, whose ID becomes the key. */
     public static final String NEW_TASK = "*";
 
+    /** The reserved entry of {@link #again} that {@link #inNewSlices} adds. */
+    public static final String NEW_SLICES = "/new-slices";
+
     public RunRequest {
         Objects.requireNonNull(archive, "archive is null");
         inputs = Map.copyOf(inputs);
@@ -264,6 +267,13 @@ public record RunRequest(
     /** Returns a copy whose sources reread rows from the given values. */
     public RunRequest rereading(SortedMap<String, String> fromValues) {
         return toBuilder().again(fromValues).build();
+    }
+
+    /** Returns a copy that reuses no slice, so that earlier runs cannot affect its result. */
+    public RunRequest inNewSlices() {
+        SortedMap<String, String> entries = new TreeMap<>(again);
+        entries.put(NEW_SLICES, "");
+        return rereading(entries);
     }
 
     /** Returns a copy for a partition. */

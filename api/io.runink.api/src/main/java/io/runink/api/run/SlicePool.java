@@ -26,6 +26,16 @@ public interface SlicePool {
     void prepare(List<SlicePlan> slices, IsolationLevel isolation, long inputBytes);
 
     /**
+     * Terminates a herd's idle slices on this node, and prevents the reuse of its working ones.
+     *
+     * @return whether the memory of all earlier runs is gone; false if a reused slice is still
+     *     working after a short wait
+     */
+    default boolean retire(String herd) {
+        return true;
+    }
+
+    /**
      * Returns whether a run reads an external system, so its input size is unknown. Sources that
      * only sample rows do not count.
      *

@@ -25,6 +25,8 @@ import java.util.Set;
  * @param tasks the second commit phases to perform instead of processing rows; otherwise empty
  * @param complete the sinks that receive their complete dataset, and so may delete missing keys
  * @param staging the name of the data that sinks stage for external systems
+ * @param reusable whether the slice waits for another claim after this one succeeds, instead of
+ *     exiting
  */
 public record Claim(
         String run,
@@ -38,7 +40,8 @@ public record Claim(
         Map<String, String> bookmarks,
         List<SinkTask> tasks,
         Set<String> complete,
-        String staging) {
+        String staging,
+        boolean reusable) {
 
     public Claim {
         Objects.requireNonNull(run, "run is null");
@@ -52,6 +55,54 @@ public record Claim(
         tasks = List.copyOf(tasks);
         complete = complete == null ? Set.of() : Set.copyOf(complete);
         staging = staging == null ? run : staging;
+    }
+
+    /** Creates the only claim of a slice. */
+    public Claim(
+            String run,
+            String herd,
+            long token,
+            String issuer,
+            SlicePlan slice,
+            Dag dag,
+            List<Endpoint> endpoints,
+            Map<String, Map<String, String>> configuration,
+            Map<String, String> bookmarks,
+            List<SinkTask> tasks,
+            Set<String> complete,
+            String staging) {
+        this(
+                run,
+                herd,
+                token,
+                issuer,
+                slice,
+                dag,
+                endpoints,
+                configuration,
+                bookmarks,
+                tasks,
+                complete,
+                staging,
+                false);
+    }
+
+    /** Returns a copy with other descriptions of the same descriptors. */
+    public Claim withEndpoints(List<Endpoint> others) {
+        return new Claim(
+                run,
+                herd,
+                token,
+                issuer,
+                slice,
+                dag,
+                others,
+                configuration,
+                bookmarks,
+                tasks,
+                complete,
+                staging,
+                reusable);
     }
 
     /** Creates a claim whose sinks name their staged data after the run. */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param name its cgroup name, unique on the machine
  * @param state its current state
  * @param herd the herd that it is bound to or reserved for; empty if any herd can claim it
- * @param run its run; empty until it is claimed
- * @param slice its name in the plan; empty until it is claimed
+ * @param run its run; empty unless it is working
+ * @param slice its name in the plan of its last run; empty until it is claimed
  * @param plugins the plugins that it can load, each as {@code name version}
  * @param pid its process ID on the host
  * @param uid its user ID on the host
@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits its resource limits
  * @param usage its resource usage; null if that is not measured
  * @param since its start time
+ * @param claims the number of claims that it has accepted, including the current one
  */
 public record LiveSlice(
         String name,
@@ -35,7 +36,8 @@ public record LiveSlice(
         IsolationLevel isolation,
         Resources limits,
         @Nullable SliceUsage usage,
-        Instant since) {
+        Instant since,
+        int claims) {
 
     /** The states of a slice. */
     public enum State {
@@ -44,7 +46,9 @@ public record LiveSlice(
         /** Warmed up and waiting for a claim. */
         PARKED,
         /** Claimed by a run. */
-        WORKING
+        WORKING,
+        /** Frozen after a successful run, until a run with the same reuse key claims it. */
+        IDLE
     }
 
     public LiveSlice {
@@ -57,5 +61,35 @@ public record LiveSlice(
         Objects.requireNonNull(isolation, "isolation is null");
         Objects.requireNonNull(limits, "limits is null");
         Objects.requireNonNull(since, "since is null");
+    }
+
+    /** Describes a slice that serves at most one claim. */
+    public LiveSlice(
+            String name,
+            State state,
+            String herd,
+            String run,
+            String slice,
+            List<String> plugins,
+            long pid,
+            long uid,
+            IsolationLevel isolation,
+            Resources limits,
+            @Nullable SliceUsage usage,
+            Instant since) {
+        this(
+                name,
+                state,
+                herd,
+                run,
+                slice,
+                plugins,
+                pid,
+                uid,
+                isolation,
+                limits,
+                usage,
+                since,
+                state == State.WORKING ? 1 : 0);
     }
 }

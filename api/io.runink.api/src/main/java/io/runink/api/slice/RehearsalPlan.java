@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param dag that run's pipeline; null if the slice is null
  * @param rows synthetic rows by contract name, one JSON object per line
  * @param processorMillis the CPU time limit of the warm-up
+ * @deprecated Slices no longer warm up on a herd's pipeline. See {@link SliceMessage.WarmUp}.
  */
+@Deprecated(since = "1.1")
 public record RehearsalPlan(
         @Nullable SlicePlan slice,
         @Nullable Dag dag,

@@ -19,6 +19,17 @@ public sealed interface SliceMessage {
     /** Slice: started, ready for a claim. */
     record Ready(long pid) implements SliceMessage {}
 
+    /** Agent: warm up on synthetic rows until a claim arrives. Precedes the first claim. */
+    record WarmUp() implements SliceMessage {}
+
+    /**
+     * Slice: it has finished a {@linkplain Claim#reusable reusable} claim and closed its
+     * descriptors, and waits for the next claim. For the run, this equals exit status 0.
+     *
+     * @param quiescent whether all threads and tasks that the claim started have ended
+     */
+    record Released(boolean quiescent) implements SliceMessage {}
+
     /** Slice: it is warmed up and waits for a claim. */
     record Parked() implements SliceMessage {}
 
@@ -179,12 +190,12 @@ public sealed interface SliceMessage {
         }
     }
 
-    /** Agent: the run is committed under this token. The slice exits. */
+    /** Agent: the run is committed under this token. The claim ends. */
     record Commit(long token) implements SliceMessage {}
 
     /**
      * Agent: leave the prepared outputs neither committed nor aborted, because the run is held or
-     * is a dry run. The slice exits.
+     * is a dry run. The claim ends.
      */
     record Leave() implements SliceMessage {}
 

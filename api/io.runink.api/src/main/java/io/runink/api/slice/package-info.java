@@ -1,6 +1,6 @@
 /** The messages between an agent and the slices it started. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.runink.api.slice;
 

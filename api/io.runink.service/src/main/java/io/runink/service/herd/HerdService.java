@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Registers and describes herds, and stores the files that are uploaded to them. */
@@ -27,19 +28,23 @@ public interface HerdService {
             @OneOf(IsolationLevel.class) String isolation,
             boolean slicePerStep,
             boolean sharedSlice,
+            boolean reuseSlices,
             List<String> commands,
             List<String> hosts) {
 
         public static HerdSummary of(Herd herd) {
+            Map<String, String> labels = new TreeMap<>(herd.labels());
+            labels.remove(Herd.REUSE_SLICES);
             return new HerdSummary(
                     herd.name(),
-                    herd.labels(),
+                    labels,
                     herd.quota(),
                     herd.parts(),
                     herd.guaranteed(),
                     herd.isolation().text(),
                     herd.slicePerStep(),
                     herd.sharesSlice(),
+                    herd.reusesSlices(),
                     herd.commands(),
                     herd.hosts());
         }

@@ -12,6 +12,12 @@ public interface Launcher {
     /** Tests each isolation mechanism again and returns the results. */
     List<Capabilities.Mechanism> mechanisms();
 
+    /** Tests with a real process whether slices at the strongest level can be reused. */
+    default Capabilities.Fact reuse() {
+        return new Capabilities.Fact(
+                "slice reuse", false, "this launcher cannot freeze slices", "");
+    }
+
     /**
      * Starts a process in its sandbox.
      *

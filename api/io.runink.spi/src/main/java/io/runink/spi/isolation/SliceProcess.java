@@ -51,6 +51,26 @@ public interface SliceProcess extends AutoCloseable {
      */
     default void filterOutput(UnaryOperator<String> filter) {}
 
+    /**
+     * Freezes a slice that has finished a claim, verifies that it has retained no access that the
+     * claim granted, and flushes its output. Unless the check passes, the caller must kill it.
+     *
+     * @param virtualThreads whether the slice may have used virtual threads, which cannot be
+     *     inspected
+     */
+    default ReleaseCheck release(boolean virtualThreads) {
+        return ReleaseCheck.failed("it cannot be frozen");
+    }
+
+    /**
+     * Lets a {@linkplain #release released} slice continue, and starts measuring the next claim.
+     *
+     * @return false if the slice has died or has run since its release; the caller must kill it
+     */
+    default boolean resume() {
+        return false;
+    }
+
     /** Kills the process and all its descendants with SIGKILL. Idempotent. */
     void kill();
 

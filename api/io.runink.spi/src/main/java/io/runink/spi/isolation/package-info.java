@@ -1,6 +1,6 @@
 /** Interfaces for starting slices and for probing a machine's isolation support. */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 @NullMarked
 package io.runink.spi.isolation;
 

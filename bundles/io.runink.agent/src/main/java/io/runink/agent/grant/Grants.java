@@ -50,6 +50,7 @@ public final class Grants implements AutoCloseable {
     private final Map<String, List<Grant>> bySlice = new HashMap<>();
     private final Map<String, CommandGrant> commands = new HashMap<>();
     private final Map<String, Map<String, byte[]>> programSecrets = new HashMap<>();
+    private final SecretDigests digests = new SecretDigests();
     private final FlightRecordings recordings;
     private final DatasetGrants datasets;
     private final ProvenanceFiles origins;
@@ -232,6 +233,7 @@ public final class Grants implements AutoCloseable {
                                 + name
                                 + "' in the workspace, readable only by its owner");
             }
+            digests.add(slice.name(), name, value);
             if (slice.command() != null) {
                 programSecrets.computeIfAbsent(slice.name(), _ -> new TreeMap<>()).put(name, value);
                 // A source's connector needs them too, for the program's configuration and state.
@@ -313,6 +315,11 @@ public final class Grants implements AutoCloseable {
     /** Returns the grants of one slice, in the order in which they are sent. */
     public List<Grant> of(SlicePlan slice) {
         return bySlice.getOrDefault(slice.name(), List.of());
+    }
+
+    /** Returns a digest of the secrets of a slice and its command. */
+    public String secretDigest(SlicePlan slice) {
+        return digests.of(slice.name());
     }
 
     /** Returns the grant of a slice's command, if it has one. */

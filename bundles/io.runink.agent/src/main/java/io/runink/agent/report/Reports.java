@@ -290,7 +290,8 @@ public final class Reports {
                                 peak,
                                 slice.plan().resources().memoryBytes(),
                                 throttled,
-                                slice.builds()));
+                                slice.builds(),
+                                slice.earlierClaims()));
             }
         }
         List<String> order = archive.dag().nodes().stream().map(Node::name).toList();

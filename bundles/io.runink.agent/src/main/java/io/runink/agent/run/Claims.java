@@ -1,6 +1,7 @@
 package io.runink.agent.run;
 
 import io.runink.agent.grant.Grants;
+import io.runink.agent.slice.SliceRequest;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
@@ -18,25 +19,36 @@ final class Claims {
 
     private Claims() {}
 
+    /** Reads the settings of a slice once, so that its reuse key and its claim agree. */
+    static SliceRequest request(SlicePlan plan, Grants grants, RunServices services) {
+        Map<String, Map<String, String>> settings = new HashMap<>();
+        plan.plugins().forEach(name -> settings.put(name, services.plugins().configuration(name)));
+        return new SliceRequest(plan, grants.secretDigest(plan), settings);
+    }
+
     /**
-     * Builds the claim of a slice.
+     * What a slice is to do.
      *
      * @param bookmarks the bookmark of each source
      * @param tasks the sink tasks to execute instead of processing rows
      * @param complete the sinks that receive their complete dataset
+     * @param reusable whether it waits for another claim afterward
      */
+    record Work(
+            Map<String, String> bookmarks,
+            List<SinkTask> tasks,
+            Set<String> complete,
+            boolean reusable) {}
+
+    /** Builds the claim of a slice. */
     static Claim of(
             Assignment assignment,
             DagArchive archive,
-            SlicePlan plan,
+            SliceRequest request,
             Grants grants,
             RunServices services,
-            Map<String, String> bookmarks,
-            List<SinkTask> tasks,
-            Set<String> complete) {
-        Map<String, Map<String, String>> configuration = new HashMap<>();
-        plan.plugins()
-                .forEach(name -> configuration.put(name, services.plugins().configuration(name)));
+            Work work) {
+        SlicePlan plan = request.plan();
         return new Claim(
                 assignment.run(),
                 assignment.plan().herd(),
@@ -47,10 +59,11 @@ final class Claims {
                         archive.dag().with(ConnectorDescriptor.AGAIN, assignment.again()),
                         assignment.plan().crossings()),
                 grants.of(plan).stream().map(Grants.Grant::endpoint).toList(),
-                configuration,
-                bookmarks,
-                tasks,
-                complete,
-                assignment.stagingName());
+                request.settings(),
+                work.bookmarks(),
+                work.tasks(),
+                work.complete(),
+                assignment.stagingName(),
+                work.reusable());
     }
 }

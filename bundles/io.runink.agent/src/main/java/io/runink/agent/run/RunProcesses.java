@@ -11,6 +11,8 @@ import io.runink.agent.report.FailureDiagnosis;
 import io.runink.agent.report.SinkCoverage;
 import io.runink.agent.slice.PooledSlice;
 import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceDemand;
+import io.runink.agent.slice.SliceRequest;
 import io.runink.agent.slice.SliceStatus;
 import io.runink.agent.wire.RunStreams;
 import io.runink.api.barn.BarnImage;
@@ -36,6 +38,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -48,7 +51,7 @@ import java.util.stream.Stream;
  * The processes of one run: its slices on this node, their external commands and, on the
  * coordinator, its guests on other nodes.
  */
-final class RunProcesses implements AutoCloseable {
+final class RunProcesses {
 
     /**
      * The number of sources read concurrently. More than one per CPU would only wait; the minimum
@@ -76,6 +79,8 @@ final class RunProcesses implements AutoCloseable {
     private final ModifiedFileFilter newFiles;
     private final long expectedBytes;
     private final SinkCoverage coverage;
+    private final SliceDemand demand;
+    private final Map<String, SliceRequest> requests = new HashMap<>();
 
     RunProcesses(
             Assignment assignment,
@@ -102,6 +107,7 @@ final class RunProcesses implements AutoCloseable {
         this.archive = archive;
         this.services = services;
         this.egress = egress;
+        this.demand = SliceDemand.of(assignment, record, archive.dag(), image, services.barn());
         this.builds = new PluginBuilds(services.plugins(), record.lock(), record.scenario());
         this.schedule = new StartSchedule(archive.dag(), wires.slices(), SOURCES_TOGETHER);
     }
@@ -224,7 +230,7 @@ final class RunProcesses implements AutoCloseable {
         slices.forEach(slice -> slice.process().kill());
     }
 
-    /** Waits for the slices to exit, then terminates the commands. */
+    /** Waits for the claims to end, then terminates the commands. */
     void leave() {
         slices.forEach(slice ->
                 slice.end(
@@ -234,10 +240,18 @@ final class RunProcesses implements AutoCloseable {
         commands.forEach(RunningCommand::close);
     }
 
-    @Override
-    public void close() {
-        slices.forEach(RunningSlice::close);
+    /**
+     * Closes the network access of the run, and terminates its processes.
+     *
+     * @param succeeded whether slices that passed their release check may serve other runs
+     */
+    void close(boolean succeeded) {
+        egress.close();
         commands.forEach(RunningCommand::close);
+        if (succeeded) {
+            slices.forEach(it -> it.returnTo(services.slices()));
+        }
+        slices.forEach(RunningSlice::close);
         output.close();
     }
 
@@ -278,7 +292,10 @@ final class RunProcesses implements AutoCloseable {
     }
 
     private List<PooledSlice> take(List<SlicePlan> plans, List<String> lock, Grants grants) {
-        return services.slices().take(plans, assignment, archive.dag(), inputBytes(grants), lock);
+        List<SliceRequest> wanted =
+                plans.stream().map(it -> Claims.request(it, grants, services)).toList();
+        wanted.forEach(it -> requests.put(it.plan().name(), it));
+        return services.slices().take(wanted, demand, inputBytes(grants), lock);
     }
 
     /** Returns the input size, or an estimate if it is unknown or this node only has guests. */
@@ -346,26 +363,22 @@ final class RunProcesses implements AutoCloseable {
         if (plan.command() == null) {
             egress.prepare(plan.name(), link.process());
         }
-        Claim claim =
-                Claims.of(
-                        assignment,
-                        archive,
-                        plan,
-                        grants,
-                        services,
-                        bookmarks.from(),
-                        List.of(),
-                        coverage.complete());
+        SliceRequest request = Objects.requireNonNull(requests.get(plan.name()));
+        Claims.Work work =
+                new Claims.Work(bookmarks.from(), List.of(), coverage.complete(), link.reusable());
+        Claim claim = Claims.of(assignment, archive, request, grants, services, work);
         link.claim(claim, grants.of(plan), events);
     }
 
     /** Returns the changes that the sinks counted, after the slices have exited. */
-    Map<String, RunReport.Changes> changes() {
+    Map<String, RunReport.Changes> changes() throws InterruptedException {
         Map<String, RunReport.Changes> changes = new HashMap<>();
         if (archive.dag().nodes(Node.Sink.class).anyMatch(Tables::counted)) {
-            slices.stream()
-                    .filter(it -> it.status().preparedRemotely())
-                    .forEach(it -> changes.putAll(it.changes()));
+            for (RunningSlice slice : slices) {
+                if (slice.status().preparedRemotely()) {
+                    changes.putAll(slice.changes());
+                }
+            }
         }
         return changes;
     }

@@ -45,7 +45,7 @@ import org.slf4j.MDC;
 /**
  * Supervises one assigned run: opens its grants, starts and claims its slices, then coordinates
  * their two-phase commit, or holds or aborts the run. In every case, the run is ended or held in
- * the Barn, and its processes exit with it.
+ * the Barn, and its processes exit or are frozen.
  */
 public final class RunSupervisor implements Runnable {
 
@@ -159,8 +159,7 @@ public final class RunSupervisor implements Runnable {
             supervise();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            processes.close();
-            egress.close();
+            processes.close(false);
         } finally {
             wires.close();
             queue.remove();
@@ -184,8 +183,7 @@ public final class RunSupervisor implements Runnable {
                         : report(
                                 alone.get().isEmpty() ? RunStatus.COMPLETED : RunStatus.FAILED,
                                 alone.get());
-        egress.close();
-        processes.close();
+        processes.close(Reports.status(report) != RunStatus.FAILED);
         Optional<RunReport> last = task.finish(processes, report, context.services().barn());
         if (last.isPresent()) {
             end(last.get());

@@ -5,7 +5,10 @@ import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.log.RunOutput;
 import io.runink.agent.report.FailureDiagnosis;
+import io.runink.agent.slice.PooledSlice;
 import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.slice.SliceDemand;
+import io.runink.agent.slice.SliceRequest;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
@@ -96,48 +99,36 @@ public final class SinkSlices implements SinkFinisher {
                 new RunOutput(home, assignment.run(), services.replica().writer())) {
             DagArchive archive = archives.apply(assignment);
             try (Grants grants =
-                            Grants.authority(
-                                    assignment,
-                                    archive.dag(),
-                                    plan,
-                                    output.guarding(services.secrets().apply(assignment.run())),
-                                    egress,
-                                    home);
-                    RunningSlice slice =
-                            RunProcesses.link(
-                                    plan,
-                                    services.slices()
-                                            .take(
-                                                    List.of(plan),
-                                                    assignment,
-                                                    null,
-                                                    0,
-                                                    record == null ? List.of() : record.lock())
-                                            .getFirst(),
-                                    output)) {
-                egress.prepare(plan.name(), slice.process());
-                slice.claim(
-                        Claims.of(
-                                assignment,
-                                archive,
-                                plan,
-                                grants,
-                                services,
-                                Map.of(),
-                                tasks,
-                                Set.of()),
-                        grants.of(plan),
-                        events);
-                SliceExit exit = slice.end(COMMIT_MILLIS_MAX);
-                if (exit.status() == 0 && exit.signal() == 0) {
-                    if (archive.dag().nodes(Node.Sink.class).anyMatch(Tables::counted)) {
-                        changes.putAll(slice.changes());
+                    Grants.authority(
+                            assignment,
+                            archive.dag(),
+                            plan,
+                            output.guarding(services.secrets().apply(assignment.run())),
+                            egress,
+                            home)) {
+                SliceRequest request = Claims.request(plan, grants, services);
+                List<String> lock = record == null ? List.of() : record.lock();
+                SliceDemand demand = SliceDemand.once(assignment, archive.dag());
+                PooledSlice taken =
+                        services.slices().take(List.of(request), demand, 0, lock).getFirst();
+                try (RunningSlice slice = RunProcesses.link(plan, taken, output)) {
+                    egress.prepare(plan.name(), slice.process());
+                    Claims.Work work = new Claims.Work(Map.of(), tasks, Set.of(), false);
+                    slice.claim(
+                            Claims.of(assignment, archive, request, grants, services, work),
+                            grants.of(plan),
+                            events);
+                    SliceExit exit = slice.end(COMMIT_MILLIS_MAX);
+                    if (exit.status() == 0 && exit.signal() == 0) {
+                        if (archive.dag().nodes(Node.Sink.class).anyMatch(Tables::counted)) {
+                            changes.putAll(slice.changes());
+                        }
+                        return List.of();
                     }
-                    return List.of();
+                    List<Problem> problems = new ArrayList<>(reason(slice, events));
+                    problems.addAll(egress.problems());
+                    return problems;
                 }
-                List<Problem> problems = new ArrayList<>(reason(slice, events));
-                problems.addAll(egress.problems());
-                return problems;
             }
         } catch (RuninkException e) {
             return e.problems();

@@ -53,7 +53,19 @@ public record ScratchDirectory(Path path) {
 
     /** Creates an empty directory that only its owner can access. */
     public static ScratchDirectory create(Path home) {
-        Path parent = parent(home);
+        return createIn(parent(home));
+    }
+
+    /** Creates the temporary directory of a slice that has no file system of its own. */
+    public static ScratchDirectory temporary(Path home) {
+        return createIn(temporaryParent(home));
+    }
+
+    private static Path temporaryParent(Path home) {
+        return home.resolve("run").resolve("tmp");
+    }
+
+    private static ScratchDirectory createIn(Path parent) {
         try {
             Files.createDirectories(parent, PosixFilePermissions.asFileAttribute(OWNER));
             return new ScratchDirectory(
@@ -71,13 +83,15 @@ public record ScratchDirectory(Path path) {
 
     /** Removes the directories that a killed kernel left. No slice may be running. */
     public static void sweep(Path home) {
-        if (Files.notExists(parent(home))) {
-            return;
-        }
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(parent(home))) {
-            left.forEach(it -> new ScratchDirectory(it).remove());
-        } catch (IOException | DirectoryIteratorException e) {
-            notRemoved(parent(home), e);
+        for (Path parent : List.of(parent(home), temporaryParent(home))) {
+            if (Files.notExists(parent)) {
+                continue;
+            }
+            try (DirectoryStream<Path> left = Files.newDirectoryStream(parent)) {
+                left.forEach(it -> new ScratchDirectory(it).remove());
+            } catch (IOException | DirectoryIteratorException e) {
+                notRemoved(parent, e);
+            }
         }
     }
 

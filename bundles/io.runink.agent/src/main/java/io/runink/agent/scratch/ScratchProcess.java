@@ -4,6 +4,7 @@ import io.runink.api.slice.Claim;
 import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.SliceUsage;
 import io.runink.spi.isolation.ControlChannel;
+import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import java.util.List;
@@ -58,18 +59,7 @@ public final class ScratchProcess implements SliceProcess {
      */
     public Claim grant(Claim claim, Runnable exceeded) {
         limit = new Limit(claim.slice().resources().scratchBytes(), exceeded);
-        return new Claim(
-                claim.run(),
-                claim.herd(),
-                claim.token(),
-                claim.issuer(),
-                claim.slice(),
-                claim.dag(),
-                claim.endpoints().stream().map(this::located).toList(),
-                claim.configuration(),
-                claim.bookmarks(),
-                claim.tasks(),
-                claim.complete());
+        return claim.withEndpoints(claim.endpoints().stream().map(this::located).toList());
     }
 
     private Endpoint located(Endpoint endpoint) {
@@ -149,6 +139,17 @@ public final class ScratchProcess implements SliceProcess {
     @Override
     public void allowListening(List<String> addresses) {
         process.allowListening(addresses);
+    }
+
+    @Override
+    public ReleaseCheck release(boolean virtualThreads) {
+        limit = new Limit(0, () -> {});
+        return process.release(virtualThreads);
+    }
+
+    @Override
+    public boolean resume() {
+        return process.resume();
     }
 
     @Override

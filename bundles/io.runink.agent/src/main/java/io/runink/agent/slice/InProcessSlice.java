@@ -5,10 +5,7 @@ import io.runink.spi.isolation.ControlChannel;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A slice at isolation level {@code none}: the slice runtime in a thread of the kernel's JVM, with
- * a separate class loader. For tests; it is not sandboxed, and killing it only closes its channel.
+ * the class loaders of {@link InProcessCode}. For tests; it is not sandboxed, and killing it only
+ * closes its channel.
  */
 final class InProcessSlice implements SliceProcess {
 
@@ -30,40 +28,43 @@ final class InProcessSlice implements SliceProcess {
     /**
      * Starts a slice.
      *
-     * @param lib the directory of the runtime's jars
-     * @param plugins the directory of the plugin jars
+     * @param folder the directory with links to the jars
      */
-    static InProcessSlice start(String name, Path lib, Path plugins) throws IOException {
-        List<URL> urls = new ArrayList<>();
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*.jar")) {
-            for (Path jar : jars) {
-                urls.add(jar.toUri().toURL());
+    static InProcessSlice start(
+            String name, InProcessCode code, Path folder, List<SliceLauncher.Jar> jars)
+            throws IOException {
+        ClassLoader runtime = code.runtime();
+        List<ClassLoader> plugins = new ArrayList<>();
+        List<URLClassLoader> own = new ArrayList<>();
+        for (SliceLauncher.Jar jar : jars) {
+            URLClassLoader loader = code.plugin(jar);
+            plugins.add(loader);
+            if (!jar.builtIn()) {
+                own.add(loader);
             }
         }
-        URLClassLoader loader =
-                new URLClassLoader(
-                        "slice-" + name,
-                        urls.toArray(URL[]::new),
-                        ClassLoader.getPlatformClassLoader());
         SeqPacketChannel.Pair pair = SeqPacketChannel.pair();
         InProcessSlice slice = new InProcessSlice(pair.agent());
+        CompletableFuture<Void> _ = slice.exit.thenRun(() -> own.forEach(InProcessCode::close));
         Thread thread =
-                new Thread(() -> slice.run(loader, pair.descriptor(), plugins), "slice-" + name);
-        thread.setContextClassLoader(loader);
+                new Thread(
+                        () -> slice.run(runtime, pair.descriptor(), folder, plugins),
+                        "slice-" + name);
+        thread.setContextClassLoader(runtime);
         thread.setDaemon(true);
         thread.start();
         return slice;
     }
 
-    private void run(URLClassLoader loader, int descriptor, Path plugins) {
+    private void run(ClassLoader runtime, int descriptor, Path folder, List<ClassLoader> plugins) {
         int status = 70;
-        try (loader) {
+        try {
             Object code =
-                    loader.loadClass("io.runink.slice.SliceMain")
-                            .getMethod("run", int.class, Path.class, boolean.class)
-                            .invoke(null, descriptor, plugins, false);
+                    runtime.loadClass("io.runink.slice.SliceMain")
+                            .getMethod("run", int.class, Path.class, List.class)
+                            .invoke(null, descriptor, folder, plugins);
             status = code instanceof Integer number ? number : status;
-        } catch (ReflectiveOperationException | IOException e) {
+        } catch (ReflectiveOperationException e) {
             // The runtime reports details over its channel; the status only signals failure.
             status = 70;
         } finally {

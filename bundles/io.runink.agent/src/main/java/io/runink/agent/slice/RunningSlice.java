@@ -12,6 +12,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SliceMessage;
 import io.runink.json.Json;
+import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One slice of a run: its process, its control channel, and its last messages. */
+/** A run's lease on one slice: its process, its control channel, and its last messages. */
 public final class RunningSlice implements AutoCloseable {
 
     private final SlicePlan plan;
@@ -43,6 +44,19 @@ public final class RunningSlice implements AutoCloseable {
     /** A slice waits for a response to each step, so it never has two. */
     private final BlockingQueue<SliceMessage.TaskStep> steps = new ArrayBlockingQueue<>(1);
 
+    private final Optional<ReuseKey> key;
+    private final int earlierClaims;
+
+    /** Completes when the process has exited, or has been frozen for another claim. */
+    private final CompletableFuture<SliceExit> exit = new CompletableFuture<>();
+
+    /** Whether the outcome of the run has been sent, after which the slice is told nothing. */
+    private volatile boolean decided;
+
+    /** The release check; null unless the slice has finished a reusable claim. */
+    private volatile @Nullable ReleaseCheck check;
+
+    private boolean returned;
     private volatile long claimedNanos;
     private volatile long reportedNanos;
 
@@ -52,6 +66,8 @@ public final class RunningSlice implements AutoCloseable {
         this.slice = slice;
         this.process = slice.process().join();
         this.output = output;
+        this.key = slice.key();
+        this.earlierClaims = slice.claims() - 1;
         process.filterOutput(output.filter());
     }
 
@@ -62,31 +78,33 @@ public final class RunningSlice implements AutoCloseable {
     /** Signals a state change of a slice or its command. */
     public record Event(String slice) {}
 
+    /** Returns whether the slice should wait for another claim after this one. */
+    public boolean reusable() {
+        return key.isPresent();
+    }
+
     /**
      * Sends the claim and starts receiving messages.
      *
-     * @param events the queue that is notified after each message and when the slice exits
+     * @param events the queue that is notified after each message and when the claim ends
      */
     public void claim(Claim claim, List<Grants.Grant> grants, BlockingQueue<Event> events) {
         claimedNanos = System.nanoTime();
-        Thread.ofPlatform()
-                .daemon()
-                .name("slice-link-" + plan.name())
-                .start(() -> {
-                    try {
-                        listen(events);
-                    } finally {
-                        changes.complete(Map.of());
-                    }
-                });
-        CompletableFuture<Void> _ =
-                process.exit().thenRun(() -> events.add(new Event(plan.name())));
+        slice.listen(message -> handle(message) && events.add(new Event(plan.name())));
+        slice.onEnd(this::exited);
+        CompletableFuture<Void> _ = exit.thenRun(() -> events.add(new Event(plan.name())));
         Claim granted =
                 process instanceof ScratchProcess scratch
                         ? scratch.grant(claim, this::scratchExceeded)
                         : claim;
         process.control()
                 .send(Json.bytes(granted), grants.stream().map(Grants.Grant::descriptor).toList());
+    }
+
+    private void exited(SliceExit end) {
+        // A slice that failed its release check had already done its work when it was killed.
+        ReleaseCheck finished = check;
+        exit.complete(finished == null ? end : finished.claim());
     }
 
     private void scratchExceeded() {
@@ -101,42 +119,8 @@ public final class RunningSlice implements AutoCloseable {
         failed = new SliceMessage.Failed("", List.of(problem));
     }
 
-    private void listen(BlockingQueue<Event> events) {
-        for (byte[] early : slice.early()) {
-            if (!handle(early)) {
-                process.kill();
-                return;
-            }
-            events.add(new Event(plan.name()));
-        }
-        while (true) {
-            Optional<byte[]> message;
-            try {
-                message = process.control().receive();
-            } catch (RuninkException e) {
-                // The run ended and closed the channel, or the message was invalid.
-                process.kill();
-                return;
-            }
-            if (message.isEmpty()) {
-                return;
-            }
-            if (!handle(message.get())) {
-                process.kill();
-                return;
-            }
-            events.add(new Event(plan.name()));
-        }
-    }
-
     /** Handles a message. Returns false if it is illegal: the slice is hostile or faulty. */
-    private boolean handle(byte[] bytes) {
-        SliceMessage message;
-        try {
-            message = Json.read(bytes, SliceMessage.class);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    private boolean handle(SliceMessage message) {
         return switch (message) {
             case SliceMessage.Ready ready -> true;
             case SliceMessage.Parked parked -> true;
@@ -163,12 +147,34 @@ public final class RunningSlice implements AutoCloseable {
             }
             case SliceMessage.TaskStep step -> steps.offer(step);
             case SliceMessage.Committed done -> changes.complete(done.changes());
-            case SliceMessage.Commit _,
+            case SliceMessage.Released it -> released(it);
+            case SliceMessage.WarmUp _,
+                    SliceMessage.Commit _,
                     SliceMessage.Leave _,
                     SliceMessage.Abort _,
                     SliceMessage.TaskCall _ ->
                     false;
         };
+    }
+
+    /** Checks a slice that has finished its claim. It is dead or frozen when the claim ends. */
+    private boolean released(SliceMessage.Released message) {
+        if (key.isEmpty() || !decided) {
+            return false;
+        }
+        // A frozen slice has nothing to say.
+        slice.listen(_ -> false);
+        ReleaseCheck found = process.release(key.get().builtIn());
+        if (!message.quiescent()) {
+            found = new ReleaseCheck(found.claim(), 0, List.of("it has retained a thread or task"));
+        }
+        check = found;
+        if (found.passed()) {
+            exit.complete(found.claim());
+        } else {
+            process.kill();
+        }
+        return true;
     }
 
     private void reported(List<SliceMessage.Figures> nodes) {
@@ -198,6 +204,11 @@ public final class RunningSlice implements AutoCloseable {
 
     /** Sends the outcome of the run. A slice that has already died is ignored. */
     public void tell(SliceMessage message) {
+        // A second outcome would be read as the slice's next claim.
+        if (decided) {
+            return;
+        }
+        decided = !(message instanceof SliceMessage.TaskCall);
         try {
             process.control().send(Json.bytes(message), List.of());
         } catch (RuninkException e) {
@@ -205,10 +216,10 @@ public final class RunningSlice implements AutoCloseable {
         }
     }
 
-    /** Waits for the slice to exit, and kills it after the timeout. */
+    /** Waits for the claim to end, and kills the slice after the timeout. */
     public SliceExit end(long millis) {
         try {
-            return process.exit().get(millis, TimeUnit.MILLISECONDS);
+            return exit.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             process.kill();
         } catch (InterruptedException e) {
@@ -217,18 +228,20 @@ public final class RunningSlice implements AutoCloseable {
         } catch (java.util.concurrent.ExecutionException e) {
             return new SliceExit(70, 0, false, 0);
         }
-        return process.exit()
+        return exit.copy()
                 .completeOnTimeout(new SliceExit(70, 0, false, 0), 5, TimeUnit.SECONDS)
                 .join();
     }
 
     /**
-     * Returns the changes that the slice's sinks counted. Call after it has exited; its last
+     * Returns the changes that the slice's sinks counted. Call after the claim has ended; its last
      * message may still be unread.
      */
-    public Map<String, RunReport.Changes> changes() {
-        Map<String, RunReport.Changes> own =
-                new TreeMap<>(changes.completeOnTimeout(Map.of(), 5, TimeUnit.SECONDS).join());
+    public Map<String, RunReport.Changes> changes() throws InterruptedException {
+        if (check == null) {
+            slice.awaitLastMessage();
+        }
+        Map<String, RunReport.Changes> own = new TreeMap<>(changes.getNow(Map.of()));
         own.keySet().retainAll(plan.nodes());
         return own;
     }
@@ -254,10 +267,7 @@ public final class RunningSlice implements AutoCloseable {
     /** Returns a snapshot of the slice's state. */
     public SliceStatus status() {
         // Read the exit first, so that the messages in the snapshot are at least as recent.
-        SliceExit exit =
-                process.exit().isDone() && !process.exit().isCompletedExceptionally()
-                        ? process.exit().join()
-                        : null;
+        SliceExit end = exit.getNow(null);
         SliceMessage.Prepared done = prepared;
         return new SliceStatus(
                 plan,
@@ -268,11 +278,24 @@ public final class RunningSlice implements AutoCloseable {
                 figures,
                 done,
                 failed,
-                exit);
+                end,
+                earlierClaims == 0 ? null : earlierClaims);
     }
 
+    /** Ends the lease after a successful run. The pool decides whether the slice is reused. */
+    public synchronized void returnTo(WarmPool pool) {
+        ReleaseCheck found = check;
+        if (found != null && !returned) {
+            returned = true;
+            pool.release(slice, found);
+        }
+    }
+
+    /** Terminates the slice, unless it has been returned. */
     @Override
-    public void close() {
-        process.close();
+    public synchronized void close() {
+        if (!returned) {
+            process.close();
+        }
     }
 }

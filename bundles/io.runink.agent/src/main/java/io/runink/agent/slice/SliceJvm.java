@@ -27,6 +27,9 @@ final class SliceJvm {
     /** The path, inside a slice, of the AOT cache that {@code train-slices} created. */
     static final String CACHE = "/runink/slice.aot";
 
+    /** The path, in the command, of the temporary directory of a slice without a sandbox. */
+    static final String TEMPORARY = "/runink/tmp";
+
     private SliceJvm() {}
 
     /** The expected duration of a slice's work, estimated from the run's input size. */
@@ -60,14 +63,14 @@ final class SliceJvm {
      *
      * @param plugins the names of the slice's plugins
      * @param cached whether {@link #CACHE} is bound; the JVM ignores an incompatible cache
-     * @param rehearses whether the slice has time to warm up before its claim
+     * @param temporary whether {@link #TEMPORARY} is bound
      */
     static List<String> of(
             Resources resources,
             List<String> plugins,
             Pace pace,
             boolean cached,
-            boolean rehearses) {
+            boolean temporary) {
         long mebibyte = 1024 * 1024;
         // Of 256 MiB: heap 96, Arrow 48 (the runtime's limit); the rest for unique keys etc.
         long heap = Math.max(32, MemoryLayout.of(resources, plugins).jvmBytes() / mebibyte * 3 / 8);
@@ -75,6 +78,9 @@ final class SliceJvm {
         command.add(JDK + "/bin/java");
         command.add("-XX:+UseSerialGC");
         command.addAll(compilerOptions(pace, cached));
+        if (temporary) {
+            command.add("-Djava.io.tmpdir=" + TEMPORARY);
+        }
         command.addAll(
                 List.of(
                         // A fixed heap size keeps memory use independent of running time.
@@ -104,7 +110,9 @@ final class SliceJvm {
                         // Slices do not log; errors are sent over the control channel.
                         "-Dslf4j.internal.verbosity=ERROR",
                         "-Drunink.plugins=" + PLUGINS,
-                        "-Drunink.rehearse=" + rehearses,
+                        // A reused slice must not connect to an address that an earlier run
+                        // resolved.
+                        "-Dsun.net.inetaddr.ttl=0",
                         // For plugins; the runtime itself does not use these modules.
                         "--add-modules=io.runink.cel,io.runink.spill,io.runink.duckdb,"
                                 + "io.runink.relational,java.net.http,java.sql,jdk.net",

@@ -7,10 +7,12 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.Resources;
 import io.runink.api.plan.SlicePlan;
+import io.runink.api.plugin.Pin;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
+import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +21,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts slice processes, which have no data of any herd before their claim. */
@@ -42,12 +45,14 @@ public final class SliceLauncher {
     private final KernelInfo kernel;
     private final Launcher launcher;
     private final Plugins plugins;
+    private final InProcessCode code;
     private final AtomicLong started = new AtomicLong();
 
     public SliceLauncher(KernelInfo kernel, Launcher launcher, Plugins plugins) {
         this.kernel = kernel;
         this.launcher = launcher;
         this.plugins = plugins;
+        this.code = new InProcessCode(kernel.distribution().resolve("lib").resolve("slice"));
         ScratchDirectory.sweep(kernel.home());
     }
 
@@ -55,8 +60,9 @@ public final class SliceLauncher {
      * A plugin's jar, as installed.
      *
      * @param plugin the bundle name
+     * @param builtIn whether it is the distribution's build
      */
-    public record Jar(String plugin, String version, String sha256, Path file) {
+    public record Jar(String plugin, String version, String sha256, Path file, boolean builtIn) {
 
         /** Returns the build in the format used by locks. */
         public String build() {
@@ -68,9 +74,14 @@ public final class SliceLauncher {
      * The properties in which a parked slice must match the planned one that claims it.
      *
      * @param jars the jars visible to the slice, sorted by name
+     * @param engine whether the slice submits its work to an engine
      */
     public record Shape(
-            IsolationLevel isolation, Resources resources, List<Jar> jars, SliceJvm.Pace pace) {
+            IsolationLevel isolation,
+            Resources resources,
+            List<Jar> jars,
+            SliceJvm.Pace pace,
+            boolean engine) {
 
         public Shape {
             jars = List.copyOf(jars);
@@ -85,7 +96,13 @@ public final class SliceLauncher {
         boolean rebuilds(Shape other) {
             return !equals(other)
                     && plugins().equals(other.plugins())
-                    && equals(new Shape(other.isolation(), other.resources(), jars, other.pace()));
+                    && equals(
+                            new Shape(
+                                    other.isolation(),
+                                    other.resources(),
+                                    jars,
+                                    other.pace(),
+                                    other.engine()));
         }
     }
 
@@ -99,15 +116,22 @@ public final class SliceLauncher {
         Map<String, Jar> jars = new TreeMap<>();
         for (Plugin it : plugins.installed()) {
             if (slice.plugins().contains(it.name())) {
-                jars.put(it.name(), new Jar(it.name(), it.version(), it.sha256(), it.jar()));
+                jars.put(
+                        it.name(),
+                        new Jar(it.name(), it.version(), it.sha256(), it.jar(), it.builtIn()));
             }
         }
         for (String line : lock) {
             String[] build = line.split(" ", 3);
-            if (build.length == 3 && slice.plugins().contains(build[0])) {
+            Jar installed = jars.get(build[0]);
+            if (build.length == 3
+                    && slice.plugins().contains(build[0])
+                    && (installed == null || !installed.build().equals(line))) {
                 plugins.jar(build[0], build[2])
                         .ifPresent(it ->
-                                jars.put(build[0], new Jar(build[0], build[1], build[2], it)));
+                                jars.put(
+                                        build[0],
+                                        new Jar(build[0], build[1], build[2], it, false)));
             }
         }
         // A slice that connects to an engine cannot be sandboxed; its herd accepts that.
@@ -117,30 +141,19 @@ public final class SliceLauncher {
                 // Scratch space is passed with the claim.
                 slice.resources().withScratch(0),
                 List.copyOf(jars.values()),
-                pace);
+                pace,
+                slice.engine() != null);
     }
 
-    /** Returns the plugins of a shape. Builds that are no longer installed have no metadata. */
-    List<Plugin> plugins(Shape shape) {
-        Map<String, Plugin> installed = new HashMap<>();
-        plugins.installed().forEach(it -> installed.put(it.sha256(), it));
-        return shape.jars().stream()
-                .map(it ->
-                        installed.getOrDefault(
-                                it.sha256(),
-                                new Plugin(
-                                        it.plugin(),
-                                        it.version(),
-                                        it.sha256(),
-                                        it.file(),
-                                        List.of(),
-                                        List.of())))
-                .toList();
-    }
-
-    /** Returns the directory for files that do not outlive the kernel. */
-    Path scratch() {
-        return kernel.home().resolve("run");
+    /** Returns whether each jar of a shape is still installed, or a scenario is pinned to it. */
+    boolean current(Shape shape) {
+        Set<String> builds =
+                Stream.concat(
+                                plugins.installed().stream(),
+                                plugins.pins().stream().map(Pin::plugin))
+                        .map(Plugin::sha256)
+                        .collect(Collectors.toSet());
+        return shape.jars().stream().allMatch(it -> builds.contains(it.sha256()));
     }
 
     /** Returns a name that is unique on this machine. */
@@ -153,17 +166,16 @@ public final class SliceLauncher {
      *
      * @param name a unique name
      * @param shape the shape of the slice
-     * @param rehearses whether it waits for a warm-up plan before its claim
      */
-    SliceProcess start(String name, Shape shape, boolean rehearses) {
+    SliceProcess start(String name, Shape shape) {
         if (Collections.disjoint(shape.plugins(), SPILLING)) {
-            return launch(name, shape, rehearses, null);
+            return launch(name, shape, null);
         }
         ScratchDirectory scratch = ScratchDirectory.create(kernel.home());
         boolean mounted = shape.isolation().compareTo(IsolationLevel.SANDBOX) >= 0;
         try {
             return ScratchProcess.of(
-                    launch(name, shape, rehearses, scratch.path()),
+                    launch(name, shape, scratch.path()),
                     scratch,
                     mounted ? LaunchSpec.SCRATCH : scratch.path().toString());
         } catch (RuntimeException e) {
@@ -172,12 +184,11 @@ public final class SliceLauncher {
         }
     }
 
-    private SliceProcess launch(
-            String name, Shape shape, boolean rehearses, @Nullable Path scratch) {
+    private SliceProcess launch(String name, Shape shape, @Nullable Path scratch) {
         Path lib = kernel.distribution().resolve("lib").resolve("slice");
         try {
             if (shape.isolation() == IsolationLevel.NONE) {
-                return InProcessSlice.start(name, lib, folder(shape));
+                return InProcessSlice.start(name, code, folder(shape), shape.jars());
             }
             Path cache = kernel.distribution().resolve("lib").resolve("slice.aot");
             // The cache is valid only for the paths it was built with, in a mount namespace.
@@ -196,22 +207,9 @@ public final class SliceLauncher {
             if (cached) {
                 binds.add(new LaunchSpec.Bind(cache, SliceJvm.CACHE));
             }
-            Path logs = Files.createDirectories(kernel.home().resolve("logs"));
-            return launcher.launch(
-                    new LaunchSpec(
-                            name,
-                            shape.isolation(),
-                            shape.resources(),
-                            binds,
-                            SliceJvm.of(
-                                    shape.resources(),
-                                    shape.plugins(),
-                                    shape.pace(),
-                                    cached,
-                                    rehearses),
-                            logs.resolve("slices.log"),
-                            null,
-                            scratch));
+            return shape.isolation() == IsolationLevel.PROCESS && !shape.engine()
+                    ? launchBare(name, shape, binds, scratch)
+                    : launcher.launch(spec(name, shape, binds, scratch));
         } catch (IOException e) {
             throw AgentError.DISTRIBUTION.exception(
                     "slice '"
@@ -223,6 +221,44 @@ public final class SliceLauncher {
                             + "' cannot be used",
                     "check the installation and the home's permissions");
         }
+    }
+
+    /** Starts a slice with its own temporary directory, which the release check can inspect. */
+    private SliceProcess launchBare(
+            String name, Shape shape, List<LaunchSpec.Bind> binds, @Nullable Path scratch)
+            throws IOException {
+        ScratchDirectory temporary = ScratchDirectory.temporary(kernel.home());
+        try {
+            binds.add(new LaunchSpec.Bind(temporary.path(), SliceJvm.TEMPORARY, true));
+            SliceProcess process = launcher.launch(spec(name, shape, binds, scratch));
+            CompletableFuture<SliceExit> _ =
+                    process.exit().whenComplete((_, _) -> temporary.remove());
+            return process;
+        } catch (IOException | RuntimeException e) {
+            temporary.remove();
+            throw e;
+        }
+    }
+
+    private LaunchSpec spec(
+            String name, Shape shape, List<LaunchSpec.Bind> binds, @Nullable Path scratch)
+            throws IOException {
+        List<String> bound = binds.stream().map(LaunchSpec.Bind::inside).toList();
+        List<String> command =
+                SliceJvm.of(
+                        shape.resources(),
+                        shape.plugins(),
+                        shape.pace(),
+                        bound.contains(SliceJvm.CACHE),
+                        bound.contains(SliceJvm.TEMPORARY));
+        Path log = Files.createDirectories(kernel.home().resolve("logs")).resolve("slices.log");
+        return new LaunchSpec(
+                name, shape.isolation(), shape.resources(), binds, command, log, null, scratch);
+    }
+
+    /** Releases the code of in-process slices. */
+    void close() {
+        code.close();
     }
 
     /**

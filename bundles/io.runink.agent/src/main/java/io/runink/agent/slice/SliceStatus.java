@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param figures the latest statistics of its DAG nodes
  * @param preparation its prepared output; null until it has prepared
  * @param failure the failure that it reported, or null
- * @param exit its exit status; null until it has exited
+ * @param exit its exit status; null until its claim has ended
+ * @param earlierClaims the number of claims that it had served before; null for a new slice
  */
 public record SliceStatus(
         SlicePlan plan,
@@ -28,7 +29,8 @@ public record SliceStatus(
         List<SliceMessage.Figures> figures,
         SliceMessage.@Nullable Prepared preparation,
         SliceMessage.@Nullable Failed failure,
-        @Nullable SliceExit exit) {
+        @Nullable SliceExit exit,
+        @Nullable Integer earlierClaims) {
 
     /** Returns the prepared output, if the slice has prepared. */
     public Optional<SliceMessage.Prepared> prepared() {

@@ -1,6 +1,8 @@
 package io.runink.agent.slice;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -17,6 +19,19 @@ public final class SystemMemory {
     /** Returns the number of bytes available without swapping; 0 if unknown. */
     public static long available() {
         return kibibytes(text(MEMINFO), "MemAvailable").orElse(0) * 1024;
+    }
+
+    /** Returns the memory of this machine or container, which the scheduler assigns to runs. */
+    public static long total() {
+        return Total.BYTES;
+    }
+
+    /** Read on first use, because that takes milliseconds. */
+    private static final class Total {
+        static final long BYTES =
+                ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                        ? system.getTotalMemorySize()
+                        : Long.MAX_VALUE;
     }
 
     /** Returns a process's private memory plus its part of shared memory; empty if unreadable. */

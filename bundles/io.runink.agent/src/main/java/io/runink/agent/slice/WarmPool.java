@@ -1,26 +1,22 @@
 package io.runink.agent.slice;
 
-import io.runink.api.dag.Dag;
+import io.runink.api.barn.BarnRecord;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.ExpectedInput;
 import io.runink.api.run.SlicePool;
 import io.runink.api.slice.LiveSlice;
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMonitor;
-import io.runink.api.synth.Synthesizer;
+import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceProcess;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,18 +28,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The warm pool of slices that were started in advance. Each slice is used once and never returned,
- * and a slice reserved for one herd never serves another. In a server, a thread maintains the
- * number of warm slices that {@link PoolPolicy} specifies.
+ * Provides the slices of all runs on this node: an idle one with the same {@link ReuseKey}, a spare
+ * one that was started in advance, or a new one. A slice that was bound to one herd never serves
+ * another. In a server, a thread starts spare slices and terminates those that are not needed.
  */
 public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
-    /** Slices still unclaimed after this time are surplus, because their request was rejected. */
-    private static final Duration PREPARED_MAX = Duration.ofMinutes(1);
+    private static final Logger LOG = LoggerFactory.getLogger(WarmPool.class);
 
     private static final long MAINTENANCE_MILLIS = 1_000;
 
@@ -58,284 +53,283 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     /** A warm-up takes seconds, but much longer at the low priority of an idle slice. */
     private static final long WARM_SECONDS_MAX = 300;
 
-    /** How long closing waits for launches in progress, so that they can be cleaned up. */
+    /** How long closing and retiring wait for slices that are starting or working. */
     private static final Duration CLOSING_MAX = Duration.ofSeconds(10);
 
     private final SliceLauncher starter;
     private final Clock clock;
-    private final long budgetBytes;
-    private final Supplier<PressureStall> pressure;
+    private final PoolMemory memory;
     private final ExecutorService launches =
             Executors.newThreadPerTaskExecutor(
                     Thread.ofPlatform().daemon().name("slice-start-", 0).factory());
-    private final Map<Kind, Deque<PooledSlice>> waiting = new HashMap<>();
-    private final Map<Kind, PoolPolicy.Demand> demand = new HashMap<>();
-    private final WarmUpPlans<Kind> rehearsals;
+    private final SpareSlices spares = new SpareSlices();
+    private final IdleSlices<PooledSlice> idle = new IdleSlices<>();
     private final Set<PooledSlice> all = ConcurrentHashMap.newKeySet();
-    private final Thread maintenance;
-    private long sliceBytes = PoolPolicy.SLICE_BYTES;
-    private long warm;
-    private long cold;
-    private long fallbacks;
+    private final Thread maintenance =
+            Thread.ofPlatform().daemon().name("slice-pool").unstarted(this::maintain);
+    private final PoolCounters counters = new PoolCounters();
     private boolean closed;
 
-    /**
-     * Creates a pool whose slices warm up on the pipelines of their herds.
-     *
-     * @param budgetBytes the total memory for warm slices; 0 disables them
-     * @param pressure the machine's current resource pressure
-     * @param synthesizer the generator of rows from contracts
-     */
-    public WarmPool(
-            SliceLauncher starter,
-            Clock clock,
-            long budgetBytes,
-            Supplier<PressureStall> pressure,
-            Supplier<Optional<Synthesizer>> synthesizer) {
-        this.rehearsals = new WarmUpPlans<>(synthesizer);
+    /** Creates a pool. Until it is {@linkplain #start started}, it terminates no unused slice. */
+    public WarmPool(SliceLauncher starter, Clock clock, PoolMemory memory) {
         this.starter = starter;
         this.clock = clock;
-        this.budgetBytes = budgetBytes;
-        this.pressure = pressure;
-        this.maintenance =
-                Thread.ofPlatform().daemon().name("slice-pool").unstarted(this::maintain);
-        if (budgetBytes > 0) {
-            maintenance.start();
-        }
+        this.memory = memory;
+    }
+
+    /** Starts the maintenance, for a kernel that serves more than one command. */
+    public void start() {
+        maintenance.start();
     }
 
     @Override
     public synchronized void prepare(
             List<SlicePlan> slices, IsolationLevel isolation, long inputBytes) {
-        // An in-process slice starts instantly, and cannot be stopped while unclaimed.
-        if (closed || isolation == IsolationLevel.NONE) {
+        // Only a kernel's first run waits for the Barn. An in-process slice starts instantly, and
+        // cannot be stopped while unclaimed.
+        if (closed || isolation == IsolationLevel.NONE || !all.isEmpty() || counters.claimed()) {
             return;
         }
-        Map<SliceLauncher.Shape, Integer> there = new HashMap<>();
-        waiting.forEach((kind, queue) -> there.merge(kind.shape(), queue.size(), Integer::sum));
         for (SlicePlan slice : slices) {
             SliceLauncher.Shape shape =
                     starter.shape(slice, isolation, SliceJvm.Pace.of(slice, inputBytes), List.of());
-            int left = there.merge(shape, -1, Integer::sum);
-            if (left < 0) {
-                // The claim is imminent, so a warm-up would only delay it.
-                queue(new Kind("", shape)).add(launch(shape, "", false).startedAhead());
-            }
+            spares.add(new Kind("", shape), launch(shape, ""));
         }
     }
 
     /**
-     * Returns slices for a whole plan: idle ones where available, otherwise new ones.
+     * Returns one slice for each request, in the same order.
      *
-     * @param run the run that claims the slices
-     * @param dag the run's DAG; null if the slices only commit or abort earlier work
      * @param inputBytes the input size, or {@link ExpectedInput#UNKNOWN}
      * @param lock the run's plugin builds, as listed in its record
-     * @return one slice per planned slice, in the same order
      */
     public synchronized List<PooledSlice> take(
-            List<SlicePlan> slices,
-            Assignment run,
-            @Nullable Dag dag,
-            long inputBytes,
-            List<String> lock) {
+            List<SliceRequest> requests, SliceDemand demand, long inputBytes, List<String> lock) {
+        Assignment run = demand.assignment();
         String herd = run.plan().herd();
         IsolationLevel isolation = run.plan().isolation();
-        boolean kept = budgetBytes > 0 && isolation != IsolationLevel.NONE && inputBytes >= 0;
-        RecentPipeline pipeline = kept && dag != null ? rehearsals.pipeline(run, dag) : null;
+        boolean keeps = memory.budgetBytes().getAsLong() > 0 && isolation != IsolationLevel.NONE;
         Map<Kind, Integer> taken = new HashMap<>();
         Set<Kind> missed = new HashSet<>();
         List<PooledSlice> given = new ArrayList<>();
-        for (SlicePlan slice : slices) {
+        for (SliceRequest request : requests) {
+            SlicePlan plan = request.plan();
             SliceLauncher.Shape shape =
-                    starter.shape(slice, isolation, SliceJvm.Pace.of(slice, inputBytes), lock);
-            if (slice.engine() != null) {
-                // Engine slices are not pooled, because they have nothing to warm up.
-                given.add(launch(shape, herd, false).claimed(herd, run.run(), slice.name()));
-                continue;
-            }
+                    starter.shape(plan, isolation, SliceJvm.Pace.of(plan, inputBytes), lock);
             Kind kind = new Kind(herd, shape);
-            taken.merge(kind, 1, Integer::sum);
-            rehearsals.served(kind, slice, pipeline);
-            Optional<PooledSlice> ahead = ahead(herd, shape);
-            if (ahead.filter(PooledSlice::parked).isPresent()) {
-                warm++;
-            } else {
-                cold++;
+            Optional<ReuseKey> key = keeps ? demand.key(request, shape) : Optional.empty();
+            Optional<PooledSlice> found = key.flatMap(this::resumed).or(() -> spares.take(kind));
+            // Engine slices are not pooled, because they have nothing to warm up.
+            if (plan.engine() == null) {
+                counters.claim(found);
+                taken.merge(kind, 1, Integer::sum);
+            }
+            if (found.filter(PooledSlice::parked).isEmpty()) {
                 missed.add(kind);
             }
+            PooledSlice slice = found.orElseGet(() -> launch(shape, herd));
+            // A slice for large inputs retains its own key when it serves a small one.
             given.add(
-                    ahead.orElseGet(() -> launch(shape, herd, false))
-                            .claimed(herd, run.run(), slice.name()));
+                    slice.claimed(
+                            herd, run.run(), plan.name(), slice.key().or(() -> key).orElse(null)));
         }
-        if (kept) {
-            long now = System.nanoTime();
-            // Slices with a build that an update replaced would never be claimed.
-            demand.keySet()
-                    .removeIf(old -> taken.keySet().stream().anyMatch(it -> it.follows(old)));
-            taken.forEach((kind, count) ->
-                    demand.merge(
-                            kind,
-                            new PoolPolicy.Demand(count, now),
-                            (old, it) ->
-                                    old.and(
-                                            it.wanted(),
-                                            kind.quick() && missed.contains(kind),
-                                            now)));
-            rehearsals.retain(demand.keySet());
+        if (keeps && demand.spares() && inputBytes >= 0) {
+            spares.used(taken, missed, System.nanoTime());
+            notifyAll();
         }
-        notifyAll();
+        terminate(evicted());
         return given;
     }
 
-    /** Starts a new slice to replace a parked one that could not accept its claim. */
+    /** Takes an idle slice and lets it continue. One that has died or woken up is skipped. */
+    private Optional<PooledSlice> resumed(ReuseKey key) {
+        terminate(idle.remove(it -> key.supersedes(it.key())));
+        Optional<PooledSlice> found = idle.take(key, clock.instant());
+        while (found.isPresent() && !found.get().process().join().resume()) {
+            terminate(List.of(found.get()));
+            found = idle.take(key, clock.instant());
+        }
+        return found;
+    }
+
+    /** Starts a new slice to replace one that could not accept its claim. */
     public synchronized PooledSlice replace(
             PooledSlice broken, SlicePlan slice, String herd, String run) {
-        fallbacks++;
-        return launch(broken.shape(), herd, false).claimed(herd, run, slice.name());
+        counters.fallback();
+        return launch(broken.shape(), herd)
+                .claimed(herd, run, slice.name(), broken.key().orElse(null));
     }
 
-    private Optional<PooledSlice> ahead(String herd, SliceLauncher.Shape shape) {
-        for (Kind kind : List.of(new Kind(herd, shape), new Kind("", shape))) {
-            Deque<PooledSlice> queue = queue(kind);
-            while (!queue.isEmpty()) {
-                PooledSlice slice = queue.poll();
-                if (!slice.ended()) {
-                    return Optional.of(slice);
-                }
-                // Clean up in the background, while the run looks for another slice.
-                launches.execute(slice::close);
+    /** Takes back a slice of a successful run, and terminates it unless it can be reused. */
+    void release(PooledSlice slice, ReleaseCheck check) {
+        List<PooledSlice> surplus = new ArrayList<>();
+        synchronized (this) {
+            Optional<ReuseKey> key = slice.key();
+            if (!check.passed()) {
+                String finding = String.join("; ", check.findings());
+                LOG.info("slice '{}' is not reused: {}", slice.name(), finding);
+                counters.failedCheck(finding);
+            }
+            if (closed || key.isEmpty() || !check.passed() || slice.ended()) {
+                surplus.add(slice);
+            } else {
+                Instant now = clock.instant();
+                slice.idle();
+                idle.add(
+                        new IdleSlices.Entry<>(
+                                slice,
+                                key.get(),
+                                check.retainedBytes(),
+                                slice.claims(),
+                                slice.since(),
+                                now));
+                surplus.addAll(idle.remove(it -> it.expired(now)));
+                surplus.addAll(evicted());
             }
         }
-        return Optional.empty();
+        surplus.forEach(PooledSlice::close);
     }
 
-    private Deque<PooledSlice> queue(Kind kind) {
-        return waiting.computeIfAbsent(kind, key -> new ArrayDeque<>());
+    /** Removes the idle slices that exceed the budget, or that occupy the memory of runs. */
+    private List<PooledSlice> evicted() {
+        if (idle.bytes() == 0) {
+            return List.of();
+        }
+        long assigned =
+                all.stream()
+                        .filter(PooledSlice::working)
+                        .mapToLong(it -> it.shape().resources().memoryBytes())
+                        .sum();
+        long free = memory.capacityBytes().getAsLong() - assigned;
+        return idle.evict(Math.min(memory.budgetBytes().getAsLong(), free) - spares.bytes());
     }
 
-    private PooledSlice launch(SliceLauncher.Shape shape, String herd, boolean rehearses) {
+    /** Retires the slices that a change in the Barn has made obsolete. */
+    public synchronized void follow(BarnRecord change) {
+        switch (change) {
+            case BarnRecord.HerdPut it -> {
+                terminate(retired(it.herd().name()::equals));
+                if (it.herd().reusesSlices()) {
+                    terminate(spares.forget(it.herd().name()));
+                }
+            }
+            case BarnRecord.SecretPut it -> terminate(retired(it.herd()::equals));
+            case BarnRecord.SecretRemoved it -> terminate(retired(it.herd()::equals));
+            case BarnRecord.PolicyPut _, BarnRecord.Compacted _ -> terminate(retired(_ -> true));
+            default -> {}
+        }
+    }
+
+    /** Prevents the reuse of herds' slices, and removes the idle ones. */
+    private List<PooledSlice> retired(Predicate<String> herd) {
+        all.stream()
+                .filter(it -> it.claims() > 0 && herd.test(it.herd()))
+                .forEach(PooledSlice::retire);
+        return idle.remove(it -> herd.test(it.key().herd()));
+    }
+
+    @Override
+    public boolean retire(String herd) {
+        CompletableFuture<?>[] exits;
+        synchronized (this) {
+            terminate(retired(herd::equals));
+            // This includes slices that are already being terminated. One that works on its first
+            // claim contains nothing from an earlier run.
+            exits =
+                    all.stream()
+                            .filter(it ->
+                                    it.herd().equals(herd) && it.claims() > (it.working() ? 1 : 0))
+                            .map(it -> it.process().thenCompose(SliceProcess::exit))
+                            .toArray(CompletableFuture<?>[]::new);
+        }
+        return CompletableFuture.allOf(exits)
+                .handle((_, failure) -> failure == null)
+                .completeOnTimeout(false, CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Terminates slices that were removed from the pool, in the background. */
+    private void terminate(List<PooledSlice> slices) {
+        if (!closed) {
+            slices.forEach(it -> launches.execute(it::close));
+        }
+    }
+
+    private PooledSlice launch(SliceLauncher.Shape shape, String herd) {
         String name = starter.name();
         CompletableFuture<SliceProcess> process =
-                CompletableFuture.supplyAsync(
-                        () -> starter.start(name, shape, rehearses), launches);
-        PooledSlice slice = new PooledSlice(name, shape, herd, clock.instant(), process, rehearses);
+                CompletableFuture.supplyAsync(() -> starter.start(name, shape), launches);
+        PooledSlice slice = new PooledSlice(name, shape, herd, clock.instant(), process);
         all.add(slice);
         CompletableFuture<Void> _ =
                 process.thenCompose(SliceProcess::exit)
                         .handle((exit, failure) -> {
                             all.remove(slice);
-                            if (forget(slice)) {
-                                launches.execute(slice::close);
-                            }
+                            discard(slice);
                             return null;
                         });
         return slice;
     }
 
-    /** Removes a dead idle slice from the pool. If true, the caller must remove its cgroup. */
-    private synchronized boolean forget(PooledSlice slice) {
-        for (Deque<PooledSlice> queue : waiting.values()) {
-            if (queue.remove(slice)) {
-                return true;
-            }
-        }
-        return false;
+    /** Terminates a slice, or removes the cgroup of a dead one, unless a run has claimed it. */
+    private synchronized void discard(PooledSlice slice) {
+        terminate(spares.remove(slice::equals));
+        terminate(idle.remove(it -> it.slice().equals(slice)));
     }
 
-    // Runs the maintenance loop, which starts needed slices and closes surplus ones.
-
-    private void maintain() {
+    private synchronized void maintain() {
         RefillTiming timing = new RefillTiming(PROCESSORS, System.nanoTime());
         try {
-            while (true) {
-                List<PooledSlice> surplus;
-                Optional<Runnable> warmUp;
-                synchronized (this) {
-                    if (closed) {
-                        return;
-                    }
-                    long now = System.nanoTime();
-                    long recent = now - RefillTiming.RECENT.toNanos();
-                    timing.observe(count(it -> it.workingSince(recent)), now);
-                    PoolPolicy.State<Kind> state = state(pressure.get());
-                    surplus = surplus(state);
-                    Optional<Kind> next =
-                            PoolPolicy.next(
-                                    state, now, it -> timing.mayLaunch(it.shape().pace(), now));
-                    next.ifPresent(this::park);
-                    boolean idle = timing.mayWarmUp(now) && !PoolPolicy.pressed(state);
-                    warmUp = idle ? nextWarmUp() : Optional.empty();
-                    if (surplus.isEmpty() && next.isEmpty() && warmUp.isEmpty()) {
-                        boolean soon = timing.unsettled(now) || count(PooledSlice::launching) > 0;
-                        wait(soon ? WAITING_MILLIS : MAINTENANCE_MILLIS);
-                    }
-                }
-                surplus.forEach(PooledSlice::close);
-                warmUp.ifPresent(Runnable::run);
+            while (!closed) {
+                PressureStall pressure = memory.pressure().get();
+                boolean soon = maintainSpares(timing, pressure);
+                Instant now = clock.instant();
+                terminate(
+                        idle.remove(it ->
+                                it.expired(now)
+                                        || pressure.memory() >= PoolPolicy.PRESSURE_MAX
+                                        || !starter.current(it.key().shape())));
+                terminate(evicted());
+                wait(soon ? WAITING_MILLIS : MAINTENANCE_MILLIS);
             }
         } catch (InterruptedException e) {
             // The pool was closed.
         }
     }
 
-    /** Returns the task that starts a warm-up. It generates rows, so it runs without the lock. */
-    private Optional<Runnable> nextWarmUp() {
-        if (count(PooledSlice::warming) >= WARMING_MAX) {
-            return Optional.empty();
+    /** Starts, warms up and terminates spare slices. Returns whether more may be due shortly. */
+    private boolean maintainSpares(RefillTiming timing, PressureStall pressure) {
+        long now = System.nanoTime();
+        long budget = memory.budgetBytes().getAsLong();
+        timing.observe(count(it -> it.workingSince(now - RefillTiming.RECENT.toNanos())), now);
+        terminate(spares.surplus(spares.state(budget, pressure), clock.instant()));
+        Predicate<Kind> permitted = it -> timing.mayLaunch(it.shape().pace(), now);
+        Optional<Kind> next = PoolPolicy.next(spares.state(budget, pressure), now, permitted);
+        while (next.isPresent()) {
+            park(next.get());
+            next = PoolPolicy.next(spares.state(budget, pressure), now, permitted);
         }
-        return waiting.entrySet().stream()
-                .flatMap(it -> it.getValue().stream().map(slice -> Map.entry(it.getKey(), slice)))
-                .filter(it -> it.getValue().awaitsWarmUp())
-                .min(Comparator.comparing(it -> it.getValue().since()))
-                .map(it -> () -> it.getValue().warmUp(plan(it.getKey())));
-    }
-
-    private RehearsalPlan plan(Kind kind) {
-        SliceLauncher.Shape shape = kind.shape();
-        return rehearsals.plan(kind, starter.plugins(shape), shape.pace(), starter.scratch());
+        if (timing.mayWarmUp(now)
+                && !PoolPolicy.pressed(spares.state(budget, pressure))
+                && count(PooledSlice::warming) < WARMING_MAX) {
+            spares.nextWarmUp().ifPresent(PooledSlice::warmUp);
+        }
+        return spares.nextWarmUp().isPresent()
+                || count(PooledSlice::launching) > 0
+                || PoolPolicy.next(spares.state(budget, pressure), now, _ -> true).isPresent();
     }
 
     private long count(Predicate<PooledSlice> which) {
         return all.stream().filter(which).count();
     }
 
-    private PoolPolicy.State<Kind> state(PressureStall now) {
-        Map<Kind, Integer> parked = new HashMap<>();
-        waiting.forEach((kind, queue) -> {
-            if (!queue.isEmpty()) {
-                parked.put(kind, queue.size());
-            }
-        });
-        return new PoolPolicy.State<>(demand, parked, sliceBytes, budgetBytes, now);
-    }
-
-    /** Removes surplus slices from the pool, except recently prepared ones. */
-    private List<PooledSlice> surplus(PoolPolicy.State<Kind> state) {
-        Instant prepared = clock.instant().minus(PREPARED_MAX);
-        List<PooledSlice> surplus = new ArrayList<>();
-        for (Kind kind : PoolPolicy.surplus(state, System.nanoTime())) {
-            Iterator<PooledSlice> queue = queue(kind).iterator();
-            while (queue.hasNext()) {
-                PooledSlice slice = queue.next();
-                if (!kind.herd().isEmpty() || slice.since().isBefore(prepared)) {
-                    queue.remove();
-                    surplus.add(slice);
-                    break;
-                }
-            }
-        }
-        return surplus;
-    }
-
     /** Starts a slice that can be claimed immediately, even before it is warm. */
     private void park(Kind kind) {
-        PooledSlice slice = launch(kind.shape(), kind.herd(), true);
-        queue(kind).add(slice.startedAhead());
+        PooledSlice slice = launch(kind.shape(), kind.herd());
+        spares.add(kind, slice);
         CompletableFuture<Void> _ =
-                slice.awaitWarm()
+                slice.warm()
                         .completeOnTimeout(false, WARM_SECONDS_MAX, TimeUnit.SECONDS)
-                        .exceptionally(failure -> false)
                         .thenAcceptAsync(warm -> warmed(slice, warm), launches);
     }
 
@@ -345,15 +339,13 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
                         ? SystemMemory.proportionalSetSize(slice.process().join().pid())
                         : OptionalLong.empty();
         synchronized (this) {
-            used.ifPresent(bytes -> sliceBytes = bytes);
-            if (warm && !slice.working()) {
+            used.ifPresent(spares::measured);
+            if (!warm) {
+                // It timed out or exited, so the next claim needs a cold start.
+                terminate(spares.remove(slice::equals));
+            } else if (slice.claims() == 0) {
                 slice.park();
             }
-            notifyAll();
-        }
-        if (!warm && forget(slice)) {
-            // It timed out or exited, so the next claim needs a cold start.
-            slice.close();
         }
     }
 
@@ -367,30 +359,24 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
     @Override
     public synchronized PoolFigures pool() {
-        long parked = waiting.values().stream().mapToLong(Deque::size).sum();
-        return new PoolFigures(warm, cold, fallbacks, budgetBytes, parked * sliceBytes);
+        return counters.figures(memory.budgetBytes().getAsLong(), spares.bytes() + idle.bytes());
     }
 
-    /** Terminates all parked slices and any that are starting. */
+    /** Terminates all slices that no run has claimed. */
     @Override
     public void close() {
-        List<PooledSlice> left = new ArrayList<>();
         synchronized (this) {
+            terminate(spares.remove(_ -> true));
+            terminate(idle.remove(_ -> true));
             closed = true;
-            waiting.values().forEach(left::addAll);
-            waiting.clear();
         }
         maintenance.interrupt();
-        left.forEach(PooledSlice::close);
         launches.shutdown();
         try {
-            if (maintenance.isAlive()) {
-                boolean _ = maintenance.join(CLOSING_MAX);
-            }
-            // Slices that were still starting are terminated by their launch threads.
             boolean _ = launches.awaitTermination(CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        starter.close();
     }
 }

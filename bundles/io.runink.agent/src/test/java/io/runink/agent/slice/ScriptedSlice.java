@@ -10,7 +10,6 @@ import io.runink.api.run.RowBalance;
 import io.runink.api.run.RunReport;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.Endpoint;
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMessage;
 import io.runink.json.Json;
 import io.runink.posix.Posix;
@@ -25,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -77,13 +77,10 @@ public final class ScriptedSlice implements SliceProcess {
     private final CompletableFuture<SliceExit> exit = new CompletableFuture<>();
     private final Script script;
     private final ScriptedStore store;
-    private final boolean rehearses;
+
     private String came = "";
     private volatile boolean gone;
     private volatile boolean closed;
-
-    /** The warm-up plan received from the agent. */
-    public volatile @Nullable RehearsalPlan rehearsed;
 
     /** Called when the claim arrives. */
     public volatile Runnable atClaim = () -> {};
@@ -95,24 +92,15 @@ public final class ScriptedSlice implements SliceProcess {
      * Creates a slice.
      *
      * @param store the external system that its sinks may write to
-     * @param rehearses whether it first receives a warm-up plan
      */
-    public ScriptedSlice(Script script, ScriptedStore store, boolean rehearses) {
-        this.rehearses = rehearses;
+    public ScriptedSlice(Script script, ScriptedStore store) {
         this.script = script;
         this.store = store;
         Thread.ofPlatform().daemon().start(this::play);
     }
 
     private void play() {
-        if (rehearses) {
-            Posix.receiveText(pair.descriptor(), ControlChannel.MESSAGE_BYTES_MAX)
-                    .ifPresent(it -> rehearsed = Json.read(it.message(), RehearsalPlan.class));
-        }
-        boolean warmsUp = rehearsed != null && !RehearsalPlan.NONE.equals(rehearsed);
-        if (!rehearses || (warmsUp && script != Script.REHEARSE_LONG)) {
-            say(new SliceMessage.Parked());
-        }
+        say(new SliceMessage.Ready(pid()));
         if (script == Script.GONE) {
             Posix.close(pair.descriptor());
             gone = true;
@@ -120,6 +108,13 @@ public final class ScriptedSlice implements SliceProcess {
         }
         Optional<Received> claimed =
                 Posix.receiveText(pair.descriptor(), ControlChannel.MESSAGE_BYTES_MAX);
+        byte[] warmUp = Json.bytes(new SliceMessage.WarmUp());
+        if (claimed.filter(it -> Arrays.equals(it.message(), warmUp)).isPresent()) {
+            if (script != Script.REHEARSE_LONG) {
+                say(new SliceMessage.Parked());
+            }
+            claimed = Posix.receiveText(pair.descriptor(), ControlChannel.MESSAGE_BYTES_MAX);
+        }
         if (claimed.isEmpty()) {
             exit.complete(new SliceExit(0, 9, false, 0));
             return;

@@ -22,12 +22,12 @@ final class SliceJvmTest {
                                 System.getProperty("runink.checkout", "../.."),
                                 "distribution/assembly/src/main/bin/train-slices"));
         List<String> command =
-                SliceJvm.of(Resources.STANDARD, List.of(), SliceJvm.Pace.QUICK, true, true);
+                SliceJvm.of(Resources.STANDARD, List.of(), SliceJvm.Pace.QUICK, true, false);
         assertThat(command)
                 .filteredOn(it ->
                         it.startsWith("--")
                                 || it.startsWith("-XX:+UseSerialGC")
-                                || (it.startsWith("-D") && !it.startsWith("-Drunink.rehearse=")))
+                                || it.startsWith("-D"))
                 .hasSizeGreaterThanOrEqualTo(6)
                 .allSatisfy(it -> assertThat(script).contains(it));
         assertThat(script).contains("-p /runink/lib -m io.runink.slice/");

@@ -4,19 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.runink.agent.AgentFixture;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
-import io.runink.api.plan.Resources;
 import io.runink.api.slice.LiveSlice;
 import io.runink.api.slice.LiveSlice.State;
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMessage;
+import io.runink.barn.state.testing.InMemoryBarn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,8 +64,19 @@ final class WarmPoolTest {
     }
 
     private List<PooledSlice> take(Assignment assignment, String herd) {
+        Assignment next = of(assignment, herd);
         return bench.pool.take(
-                assignment.plan().slices(), of(assignment, herd), null, 0, List.of());
+                next.plan().slices().stream()
+                        .map(it -> new SliceRequest(it, "", Map.of()))
+                        .toList(),
+                SliceDemand.of(
+                        next,
+                        bench.record("r2"),
+                        bench.archive().dag(),
+                        BarnImage.EMPTY,
+                        new InMemoryBarn()),
+                0,
+                List.of());
     }
 
     @Test
@@ -106,45 +116,6 @@ final class WarmPoolTest {
         assertThat(bench.pool.pool().warm()).isEqualTo(1);
         assertThat(bench.slices.subList(2, 4))
                 .allSatisfy(it -> assertThat(it.lastWord).isInstanceOf(SliceMessage.Commit.class));
-    }
-
-    @Test
-    void aSliceThatIsClaimedBeforeItsWarmUpIsToldToSkipIt() throws Exception {
-        Assignment assignment = assignment(ScriptedSlice.Script.WORK);
-        ScriptedSlice process =
-                new ScriptedSlice(ScriptedSlice.Script.WORK, new ScriptedStore(), true);
-        SliceLauncher.Shape shape =
-                new SliceLauncher.Shape(
-                        assignment.plan().isolation(),
-                        Resources.STANDARD,
-                        List.of(),
-                        SliceJvm.Pace.QUICK);
-        try (PooledSlice slice =
-                new PooledSlice(
-                        "s",
-                        shape,
-                        "h",
-                        Instant.EPOCH,
-                        CompletableFuture.completedFuture(process),
-                        true)) {
-            assertThat(slice.awaitsWarmUp()).isTrue();
-
-            slice.claimed("h", "r1", "source").warmUp(RehearsalPlan.ANY);
-
-            for (int i = 0; i < 1_000 && process.rehearsed == null; i++) {
-                Thread.sleep(10);
-            }
-            assertThat(process.rehearsed).isEqualTo(RehearsalPlan.NONE);
-        }
-    }
-
-    @Test
-    void codeThatIsNotTheDistributionsWorksWithClaimsAlone() throws Exception {
-        bench.install("01");
-        bench.run(assignment(ScriptedSlice.Script.WORK));
-        parked(2);
-
-        assertThat(bench.slices.getLast().rehearsed).isEqualTo(RehearsalPlan.ANY);
     }
 
     @Test

@@ -31,7 +31,8 @@ public record GoldenRun(
                         .outputs(golden.outputs(scratch))
                         .isolation(isolation)
                         .parameters(parameters)
-                        .build();
+                        .build()
+                        .inNewSlices();
         return context.run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
     }
 }

@@ -27,6 +27,17 @@ public final class HerdParser {
 
     private static final String ROLE_EXAMPLE = "arn:aws:iam::123456789012:role/lake";
 
+    /** The labels in which settings are stored, each with an example of its setting. */
+    private static final SortedMap<String, String> RESERVED_LABELS =
+            new TreeMap<>(
+                    Map.of(
+                            Herd.ENGINES, "engines = [\"big\"] in the table [grants]",
+                            Herd.TRUSTED_ENGINES,
+                                    "trusted-engines = [\"big\"] in the table [grants]",
+                            Herd.ROLES, "roles = [\"" + ROLE_EXAMPLE + "\"] in the table [grants]",
+                            Herd.RUNTIMES, "runtimes = [\"ml\"] in the table [grants]",
+                            Herd.REUSE_SLICES, "reuse-slices = true in the table [policy]"));
+
     /** Maximum length of a definition in characters. */
     static final int SIZE_MAX = 64 * 1024;
 
@@ -100,6 +111,9 @@ public final class HerdParser {
         boolean slicePerStep = values.flag(policy, "slice-per-step");
         boolean shared = shared(policy, slicePerStep);
         personalData(policy).ifPresent(it -> labels.put(Herd.PERSONAL_DATA, it));
+        if (policy.has("reuse-slices")) {
+            labels.put(Herd.REUSE_SLICES, Boolean.toString(values.flag(policy, "reuse-slices")));
+        }
         JsonNode grants = grants(values.table(root, "grants"));
         List<String> commands =
                 values.granted(
@@ -189,29 +203,15 @@ public final class HerdParser {
                 labels.put(entry.getKey(), label.textValue());
             }
         }
-        for (String key : List.of("engines", "trusted-engines")) {
-            if (labels.containsKey("grants." + key)) {
+        RESERVED_LABELS.forEach((label, setting) -> {
+            if (labels.containsKey(label)) {
                 values.error(
                         HerdError.VALUE,
                         "labels",
-                        "'grants." + key + "' is reserved and cannot be a label",
-                        "specify " + key + " = [\"big\"] in the table [grants]");
+                        "'" + label + "' is reserved and cannot be a label",
+                        "specify " + setting);
             }
-        }
-        if (labels.containsKey(Herd.ROLES)) {
-            values.error(
-                    HerdError.VALUE,
-                    "labels",
-                    "'" + Herd.ROLES + "' is reserved and cannot be a label",
-                    "specify roles = [\"" + ROLE_EXAMPLE + "\"] in the table [grants]");
-        }
-        if (labels.containsKey(Herd.RUNTIMES)) {
-            values.error(
-                    HerdError.VALUE,
-                    "labels",
-                    "'" + Herd.RUNTIMES + "' is reserved and cannot be a label",
-                    "specify runtimes = [\"ml\"] in the table [grants]");
-        }
+        });
         if (table.size() > LABELS_MAX) {
             values.error(
                     HerdError.VALUE,
@@ -258,7 +258,12 @@ public final class HerdParser {
     private IsolationLevel isolation(JsonNode table) {
         List<String> names =
                 new ArrayList<>(
-                        List.of("isolation", "slice-per-step", "shared-slice", Herd.PERSONAL_DATA));
+                        List.of(
+                                "isolation",
+                                "slice-per-step",
+                                "shared-slice",
+                                "reuse-slices",
+                                Herd.PERSONAL_DATA));
         names.addAll(UNSUPPORTED_POLICIES);
         values.refuseUnknownKeys(table, "policy.", names);
         for (String name : UNSUPPORTED_POLICIES) {

@@ -61,8 +61,11 @@ public final class FormatVersion {
     /** Facts, and everything that a cluster enables with them. */
     public static final int NINTH = 9;
 
+    /** Reports that record reused slices. */
+    public static final int TENTH = 10;
+
     /** The newest version that this code can read. */
-    public static final int NEWEST = NINTH;
+    public static final int NEWEST = TENTH;
 
     private FormatVersion() {}
 
@@ -73,6 +76,9 @@ public final class FormatVersion {
             case BarnCommand.As as when !as.who().groups().isEmpty() ->
                     Math.max(SECOND, of(as.command()));
             case BarnCommand.As as -> of(as.command());
+            case BarnCommand.EndRun it when reuses(it.report()) -> TENTH;
+            case BarnCommand.CommitRun it when reuses(it.report()) -> TENTH;
+            case BarnCommand.HoldRun it when reuses(it.report()) -> TENTH;
             case BarnCommand.PutFacts _ -> NINTH;
             case BarnCommand.PutContract it when it.basis() != null -> NINTH;
             case BarnCommand it when eighth(it) -> EIGHTH;
@@ -162,6 +168,10 @@ public final class FormatVersion {
         return project.previous().deployments().stream().anyMatch(FormatVersion::isWorkflow);
     }
 
+    private static boolean reuses(@Nullable RunReport report) {
+        return report != null && report.steps().stream().anyMatch(it -> it.earlierClaims() != null);
+    }
+
     private static boolean hasCounts(@Nullable RunReport report) {
         return report != null && report.outputs().stream().anyMatch(it -> it.changes() != null);
     }
@@ -242,6 +252,8 @@ public final class FormatVersion {
 
     private static int of(BarnRecord record) {
         return switch (record) {
+            case BarnRecord.RunEnded it when reuses(it.report()) -> TENTH;
+            case BarnRecord.RunHeld it when reuses(it.report()) -> TENTH;
             case BarnRecord.FactPut _ -> NINTH;
             case BarnRecord.TaskPut _, BarnRecord.WorkflowPut _, BarnRecord.WorkflowMoved _ ->
                     EIGHTH;
@@ -297,9 +309,22 @@ public final class FormatVersion {
         };
     }
 
+    /** Returns whether a state uses a version or a later one, so that all nodes support it. */
+    public static boolean uses(State state, int version) {
+        // Facts answer most requests of a cluster without a scan of the runs.
+        return (version <= NINTH && !state.image().governance().facts().isEmpty())
+                || of(state) >= version;
+    }
+
     /** Returns the version of a snapshot of this state. */
     public static int of(State state) {
         BarnImage image = state.image();
+        return image.runs().values().stream().anyMatch(it -> reuses(it.report()))
+                ? TENTH
+                : withoutReuse(image);
+    }
+
+    private static int withoutReuse(BarnImage image) {
         if (!image.governance().facts().isEmpty()) {
             return NINTH;
         }

@@ -196,7 +196,8 @@ public final class HerdCommand {
                 "  isolation: "
                         + herd.isolation()
                         + (herd.slicePerStep() ? ", one slice per step" : "")
-                        + (herd.sharedSlice() ? ", one slice for built-in code" : ""));
+                        + (herd.sharedSlice() ? ", one slice for built-in code" : "")
+                        + (herd.reuseSlices() ? ", slices are reused" : ""));
         console.line(
                 "  quota: %s, %s cores, %s, %s of scratch space"
                         .formatted(

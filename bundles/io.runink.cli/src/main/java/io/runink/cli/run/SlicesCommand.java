@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List or show running slices.",
             "",
-            "A slice exists while a run needs it. A server also keeps warm slices for a herd's"
-                    + " next run. Memory and CPU time are measured by the slice's cgroup."
+            "A slice exists while a run needs it. A server also keeps idle slices for reuse, and warm slices for herds that do not reuse them. Memory and CPU time are measured by the slice's cgroup."
         },
         synopsisSubcommandLabel = "(list | show)",
         footerHeading = "%nExample:%n",
@@ -63,7 +62,15 @@ public final class SlicesCommand {
                     }
                     if (pool.budgetBytes() > 0) {
                         console.line("");
-                        console.line(pool(pool));
+                        pool(pool).lines().forEach(console::line);
+                    }
+                    if (pool.failedChecks() > 0) {
+                        console.line(
+                                "Failed release checks: "
+                                        + console.numbers().count(pool.failedChecks())
+                                        + ", the last because "
+                                        + pool.lastFinding()
+                                        + ".");
                     }
                 });
         return 0;
@@ -79,6 +86,7 @@ public final class SlicesCommand {
                         "SLICE",
                         "ISOLATION",
                         " PID",
+                        " CLAIMS",
                         " MEMORY",
                         " LIMIT",
                         " CPU",
@@ -92,6 +100,7 @@ public final class SlicesCommand {
                     or(slice.slice()),
                     slice.isolation().text(),
                     Long.toString(slice.pid()),
+                    numbers.count(slice.claims()),
                     usage == null ? "-" : numbers.bytes(usage.memoryBytes()),
                     numbers.bytes(slice.limits().memoryBytes()),
                     usage == null ? "-" : numbers.millis(usage.cpuMillis()),
@@ -103,12 +112,14 @@ public final class SlicesCommand {
     private String pool(SliceMonitor.PoolFigures pool) {
         NumberFormatter numbers = session.console().numbers();
         return "Claims since the server started: "
+                + numbers.count(pool.reused())
+                + " reused, "
                 + numbers.count(pool.warm())
                 + " warm, "
                 + numbers.count(pool.cold())
                 + " cold, "
                 + numbers.count(pool.fallbacks())
-                + " cold because a warm slice was gone. Parked: "
+                + " cold because a warm slice was gone.\nIdle and parked slices use "
                 + numbers.bytes(pool.parkedBytes())
                 + " of "
                 + numbers.bytes(pool.budgetBytes())
@@ -139,6 +150,7 @@ public final class SlicesCommand {
         console.line("  herd:      " + or(slice.herd()));
         console.line("  run:       " + or(slice.run()));
         console.line("  slice:     " + or(slice.slice()));
+        console.line("  claims:    " + numbers.count(slice.claims()));
         console.line("  plugins:   " + or(String.join(", ", slice.plugins())));
         console.line("  isolation: " + slice.isolation().text());
         console.line("  process:   " + slice.pid() + " of user " + slice.uid());

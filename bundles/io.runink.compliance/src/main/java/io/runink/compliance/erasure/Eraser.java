@@ -8,6 +8,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.NodeLink;
 import io.runink.compliance.cluster.OutputErasure;
 import io.runink.compliance.cluster.ReplicatedFiles;
+import io.runink.compliance.cluster.SliceErasure;
 import io.runink.compliance.cluster.TextErasure;
 import io.runink.compliance.erasure.SubjectRows.Location;
 import io.runink.compliance.file.FilteredFileCopy;
@@ -147,6 +148,14 @@ final class Eraser {
     private List<Erasure.Left> left(TableFindings tables) {
         SubjectRows rows = tables.into(find());
         unreached.addAll(rows.gaps().unreached(erasure.left()));
+        // After the last search, whose slices have also read the rows.
+        for (String node : SliceErasure.erase(context, erasure.herd())) {
+            String place = "slices on node " + node;
+            unreached.add(place);
+            unchanged.add(
+                    Erasure.Left.unsearched(
+                            place, "their memory may contain rows; start the node"));
+        }
         List<Erasure.Left> left = new ArrayList<>(unchanged);
         for (Location it : rows.datasets()) {
             left.add(new RemainingRows(key, it).left(tables.blocked(it) + files.failure(it)));
@@ -297,7 +306,7 @@ final class Eraser {
         if (words.columns().isEmpty()) {
             return;
         }
-        OutputErasure.Request request = new OutputErasure.Request(words, names());
+        OutputErasure.Request request = new OutputErasure.Request(words, all.identifiers());
         Path home = context.kernel().home();
         deleted(
                 new Erasure.Deleted(
@@ -355,24 +364,6 @@ final class Eraser {
                                         + " start or upgrade the node"));
             }
         }
-    }
-
-    /**
-     * Returns the identifiers that pipelines use. They are not overwritten even if they equal a
-     * personal value: erasing a customer named Silver must not destroy the history of 'Silver'.
-     */
-    private Set<String> names() {
-        Set<String> names = new HashSet<>();
-        for (PipelineRun by : all.list()) {
-            names.add(by.run().herd());
-            names.addAll(List.of(by.run().scenario().split("\\s+", -1)));
-            by.dag().nodes().forEach(it -> names.add(it.name()));
-            for (Contract contract : by.dag().contracts()) {
-                names.addAll(List.of(contract.id(), contract.name()));
-                contract.fields().forEach(it -> names.add(it.name()));
-            }
-        }
-        return names;
     }
 
     /** Removes quantiles from profiles: in a small dataset, a quantile is an individual's value. */

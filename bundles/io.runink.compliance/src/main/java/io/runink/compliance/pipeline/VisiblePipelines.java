@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
@@ -9,6 +10,7 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.LineageQueries;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -118,5 +120,23 @@ public record VisiblePipelines(
         list.forEach(it -> herds.add(it.run().herd()));
         missing.forEach(it -> herds.add(it.substring(0, it.indexOf('/'))));
         return herds;
+    }
+
+    /**
+     * Returns the identifiers that pipelines use. They are not overwritten even if they equal a
+     * personal value: erasing a customer named Silver must not destroy the history of 'Silver'.
+     */
+    public Set<String> identifiers() {
+        Set<String> names = new HashSet<>();
+        for (PipelineRun by : list()) {
+            names.add(by.run().herd());
+            names.addAll(List.of(by.run().scenario().split("\\s+", -1)));
+            by.dag().nodes().forEach(it -> names.add(it.name()));
+            for (Contract contract : by.dag().contracts()) {
+                names.addAll(List.of(contract.id(), contract.name()));
+                contract.fields().forEach(it -> names.add(it.name()));
+            }
+        }
+        return names;
     }
 }

@@ -94,7 +94,7 @@ public record WorkspaceEnvironments(ServiceContext context) {
         String name = "herd/" + file.herd() + ".herd";
         Path path = context.workspace().root().resolve(name);
         if (Files.notExists(path)) {
-            return Herd.named(file.herd()).accepting(isolation(context));
+            return Herd.named(file.herd()).accepting(isolation(context)).reusingSlices();
         }
         Herd herd =
                 context.value(context.need(HerdReader.class).read(name, TextFile.read(path, name)));

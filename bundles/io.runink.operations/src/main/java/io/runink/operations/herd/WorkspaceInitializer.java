@@ -53,6 +53,8 @@ public final class WorkspaceInitializer {
             [policy]
             # Minimum isolation of its slices: full, sandbox, process or none.
             isolation = "@ISOLATION@"
+            # Runs of the same user and privileges may use the same processes, which is much faster.
+            reuse-slices = true
             # Sinks must mask @Pii columns or list them in reveal="…"; "clear" only warns.
             personal-data = "masked"
             """;

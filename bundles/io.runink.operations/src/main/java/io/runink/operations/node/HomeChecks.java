@@ -64,10 +64,15 @@ public final class HomeChecks {
                                 quickStart(),
                                 loopback()));
         // Without a leader, a second check would wait for the Barn again.
-        if (checks.stream().noneMatch(it -> it.finding().startsWith(NO_BARN))) {
+        if (barnReadable(checks)) {
             masterKeys().ifPresent(checks::add);
         }
         return checks;
+    }
+
+    /** Returns whether none of the checks has failed to read the Barn. */
+    static boolean barnReadable(List<Capabilities.Fact> checks) {
+        return checks.stream().noneMatch(it -> it.finding().startsWith(NO_BARN));
     }
 
     /** Checks that the voting nodes of a cluster have the same master keys. */

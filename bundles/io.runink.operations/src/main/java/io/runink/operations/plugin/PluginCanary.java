@@ -126,6 +126,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
                         .isolation(isolation)
                         .boundAs(repeated)
                         .builds(List.of(build))
-                        .build());
+                        .build()
+                        .inNewSlices());
     }
 }

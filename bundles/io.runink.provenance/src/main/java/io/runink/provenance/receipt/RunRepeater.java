@@ -73,7 +73,8 @@ public record RunRepeater(ServiceContext context) {
                                     .inPlaceOf("", run.run())
                                     .toBuilder()
                                     .boundAs(run)
-                                    .build();
+                                    .build()
+                                    .inNewSlices();
             RunReport after = context.run(request);
             if (after.status().equals(RunStatus.HELD.text())) {
                 // A user published the original run. The repetition needs no review.

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,8 @@ record Statement(
             String isolation,
             // The isolation level does not apply to the work of an engine.
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String engine,
+            // For each reused slice, the number of claims that it had served before.
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> reusedSlices,
             Set<String> plugins,
             List<HashedContract> contracts,
             List<RunReport.Input> inputs,
@@ -99,6 +102,7 @@ record Statement(
                         run.started(),
                         report.isolation(),
                         Optional.ofNullable(run.origin()).map(RunOrigin::engine).orElse(""),
+                        reusedSlices(report),
                         plugins(run, report),
                         dag == null
                                 ? List.of()
@@ -153,6 +157,16 @@ record Statement(
             }
         }
         return digests;
+    }
+
+    private static Map<String, Integer> reusedSlices(RunReport report) {
+        Map<String, Integer> slices = new TreeMap<>();
+        for (RunReport.StepFigures step : report.steps()) {
+            if (step.earlierClaims() != null) {
+                slices.put(step.slice(), step.earlierClaims());
+            }
+        }
+        return slices;
     }
 
     /** Returns the locked builds, and those that an update installed during the run. */

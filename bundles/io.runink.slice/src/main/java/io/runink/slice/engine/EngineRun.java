@@ -17,7 +17,6 @@ import io.runink.slice.assembly.EngineSinks;
 import io.runink.slice.assembly.SliceContext;
 import io.runink.slice.error.Failures;
 import io.runink.slice.host.GrantedSecrets;
-import io.runink.slice.host.StepOutput;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.SliceWork;
 import io.runink.slice.staging.RunFiles;
@@ -159,10 +158,11 @@ public final class EngineRun implements SliceWork {
                 throw new CancellationException();
             }
             requireEncryption(process);
-            if (!process.application().isEmpty()) {
-                StepOutput.line(
-                        claim.slice().nodes().getFirst(),
-                        "Engine application: " + process.application());
+            if (!process.application().isEmpty() && context.task() != null) {
+                context.task()
+                        .print(
+                                claim.slice().nodes().getFirst(),
+                                "Engine application: " + process.application());
             }
             granted = GrantedFiles.of(context, sources, files.staging(), folder, process.slots());
             EngineTasks tasks =

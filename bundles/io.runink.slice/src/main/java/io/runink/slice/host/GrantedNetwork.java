@@ -25,7 +25,7 @@ final class GrantedNetwork implements Network {
     /**
      * Creates the network.
      *
-     * @param socket the socket for requests to the agent; remains open for the life of the slice
+     * @param socket the socket for requests to the agent; remains open until the claim ends
      */
     GrantedNetwork(int socket) {
         this.socket = socket;

@@ -84,6 +84,14 @@ public final class GrantedSpill implements Spill {
         }
     }
 
+    /** Removes the empty directories in a slice's scratch directory, after its claim. */
+    public static void removeDirectories(Path root) {
+        int number = 1;
+        while (root.resolve(Integer.toString(number)).toFile().delete()) {
+            number++;
+        }
+    }
+
     private synchronized int allocate() {
         Integer again = freed.poll();
         if (again != null) {

@@ -20,7 +20,7 @@ final class HostListeners {
     private HostListeners() {}
 
     /**
-     * Opens the listeners for the life of the slice.
+     * Opens the listeners for the duration of the claim.
      *
      * @param hosts the granted hosts
      */

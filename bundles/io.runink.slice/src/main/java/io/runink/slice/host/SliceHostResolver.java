@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.security.Security;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +25,16 @@ public final class SliceHostResolver extends InetAddressResolverProvider {
     /** The hosts and network that a claim granted. */
     private record Granted(HostAddresses addresses, GrantedNetwork network) {}
 
-    /** Switches to resolving the granted hosts, for the life of this JVM. */
+    /** Switches to resolving the granted hosts, until {@link #reset}. */
     static void serve(HostAddresses addresses, GrantedNetwork network) {
+        // Each claim's agent must learn of the names that it refuses, so failures are not cached.
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
         granted = new Granted(addresses, network);
+    }
+
+    /** Forgets the hosts of a claim, whose socket to the agent is closed. */
+    public static void reset() {
+        granted = null;
     }
 
     @Override

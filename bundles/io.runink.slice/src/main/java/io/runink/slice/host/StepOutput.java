@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what steps print to the agent, which stores it as the run's output. The state is static
- * like {@link System#out}; each slice has its own class loader.
+ * Sends what steps print to the agent, which stores it as the run's output. The link for the
+ * standard streams is static, like {@link System#out}.
  */
 public final class StepOutput {
 
@@ -42,12 +42,12 @@ public final class StepOutput {
                 new OutputStream() {
                     @Override
                     public void write(int one) {
-                        send(node.get(), new byte[] {(byte) one}, 0, 1);
+                        send(agent, node.get(), new byte[] {(byte) one}, 0, 1);
                     }
 
                     @Override
                     public void write(byte[] bytes, int offset, int length) {
-                        send(node.get(), bytes, offset, offset + length);
+                        send(agent, node.get(), bytes, offset, offset + length);
                     }
                 };
         Failures.logTo(System.err);
@@ -56,13 +56,13 @@ public final class StepOutput {
     }
 
     /** Adds a line to the output of a node. */
-    public static void line(String node, String text) {
+    public static void line(ControlLink link, String node, String text) {
         byte[] bytes = (text + "\n").getBytes(StandardCharsets.UTF_8);
-        send(node, bytes, 0, bytes.length);
+        send(link, node, bytes, 0, bytes.length);
     }
 
-    private static void send(String node, byte[] bytes, int from, int to) {
-        ControlLink link = agent;
+    private static void send(
+            @Nullable ControlLink link, String node, byte[] bytes, int from, int to) {
         try {
             for (int at = from; link != null && at < to; at += MESSAGE_BYTES_MAX) {
                 byte[] part = Arrays.copyOfRange(bytes, at, Math.min(to, at + MESSAGE_BYTES_MAX));
@@ -70,7 +70,7 @@ public final class StepOutput {
             }
         } catch (IOException | RuninkException e) {
             // The agent is gone, which the slice detects separately.
-            agent = null;
+            return;
         }
     }
 }

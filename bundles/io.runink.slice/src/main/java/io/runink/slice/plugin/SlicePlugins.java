@@ -70,11 +70,25 @@ public final class SlicePlugins {
         SlicePlugins plugins = new SlicePlugins();
         plugins.folder = folder;
         try {
-            if (SlicePlugins.class.getModule().isNamed()) {
-                plugins.loadLayer(folder);
-            } else {
-                plugins.loadClassPaths(folder);
+            if (!SlicePlugins.class.getModule().isNamed()) {
+                return load(folder, jars(folder).stream().map(SlicePlugins::loader).toList());
             }
+            plugins.loadLayer(folder);
+        } catch (ServiceConfigurationError | LinkageError e) {
+            throw Failures.plugin("a plugin of the slice", e);
+        }
+        return plugins;
+    }
+
+    /**
+     * Instantiates the plugins in a directory from their class loaders, each named after its
+     * plugin.
+     */
+    public static SlicePlugins load(Path folder, List<ClassLoader> loaders) {
+        SlicePlugins plugins = new SlicePlugins();
+        plugins.folder = folder;
+        try {
+            loaders.forEach(plugins::loadClassPath);
         } catch (ServiceConfigurationError | LinkageError e) {
             throw Failures.plugin("a plugin of the slice", e);
         }
@@ -152,27 +166,23 @@ public final class SlicePlugins {
         }
     }
 
-    private void loadClassPaths(Path folder) {
-        ClassLoader parent = SlicePlugins.class.getClassLoader();
-        for (Path jar : jars(folder)) {
-            String plugin = symbolicName(jar);
-            // Not closed: its classes are needed until the slice ends.
-            URLClassLoader loader = new URLClassLoader(plugin, new URL[] {url(jar)}, parent);
-            collectOwn(
-                    ServiceLoader.load(Connector.class, loader),
-                    loader,
-                    plugin,
-                    connectors,
-                    CONNECTOR_KEY);
-            collectOwn(
-                    ServiceLoader.load(CheckFactory.class, loader),
-                    loader,
-                    plugin,
-                    checks,
-                    CHECK_KEY);
-            collectOwn(
-                    ServiceLoader.load(StepFactory.class, loader), loader, plugin, steps, STEP_KEY);
-        }
+    /** The loader is not closed: its classes are needed until the slice ends. */
+    private static ClassLoader loader(Path jar) {
+        return new URLClassLoader(
+                symbolicName(jar), new URL[] {url(jar)}, SlicePlugins.class.getClassLoader());
+    }
+
+    private void loadClassPath(ClassLoader loader) {
+        String plugin = loader.getName();
+        collectOwn(
+                ServiceLoader.load(Connector.class, loader),
+                loader,
+                plugin,
+                connectors,
+                CONNECTOR_KEY);
+        collectOwn(
+                ServiceLoader.load(CheckFactory.class, loader), loader, plugin, checks, CHECK_KEY);
+        collectOwn(ServiceLoader.load(StepFactory.class, loader), loader, plugin, steps, STEP_KEY);
     }
 
     /** Collects only the loader's own services; those of its parent belong to another plugin. */

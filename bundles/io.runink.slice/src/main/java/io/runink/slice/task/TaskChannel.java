@@ -4,6 +4,7 @@ import io.runink.api.slice.SliceMessage.TaskCall;
 import io.runink.api.slice.SliceMessage.TaskStep;
 import io.runink.json.Json;
 import io.runink.slice.host.ControlLink;
+import io.runink.slice.host.StepOutput;
 import io.runink.spi.task.Task;
 import io.runink.spi.task.TaskResult;
 import java.io.IOException;
@@ -35,6 +36,11 @@ public final class TaskChannel {
     /** Delivers a message of the agent. */
     public void accept(TaskCall call) {
         calls.add(call);
+    }
+
+    /** Adds a line to the output of a node. */
+    public void print(String node, String line) {
+        StepOutput.line(link, node, line);
     }
 
     /** Asks a running task to stop, and waits briefly for its outcome. */

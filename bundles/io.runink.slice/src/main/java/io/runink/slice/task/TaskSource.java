@@ -8,7 +8,6 @@ import io.runink.api.slice.SliceMessage.TaskStep;
 import io.runink.api.task.TaskRows;
 import io.runink.api.task.TaskState.Phase;
 import io.runink.slice.error.Failures;
-import io.runink.slice.host.StepOutput;
 import io.runink.slice.plugin.SlicePlugins.Provided;
 import io.runink.slice.source.SourceOpener;
 import io.runink.spi.connector.Connector;
@@ -90,7 +89,7 @@ public record TaskSource(
                                 call.key(),
                                 call.memo(),
                                 context,
-                                line -> StepOutput.line(node.node(), line)))) {
+                                line -> channel.print(node.node(), line)))) {
             Safety safety = task.safety();
             boolean repeatable = safety == Safety.REPEATABLE || node.idempotent();
             if (safety != Safety.NO_EFFECT) {

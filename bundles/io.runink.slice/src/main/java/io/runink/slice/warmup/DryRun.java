@@ -10,7 +10,6 @@ import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.Endpoint.Role;
 import io.runink.api.slice.SliceMessage;
 import io.runink.api.slice.SliceMessage.Commit;
-import io.runink.api.slice.SliceMessage.Figures;
 import io.runink.api.slice.SliceMessage.Prepared;
 import io.runink.json.Json;
 import io.runink.posix.OpenMode;
@@ -24,14 +23,12 @@ import io.runink.slice.plugin.SlicePlugins;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -46,16 +43,13 @@ final class DryRun {
 
     private static final Path NOWHERE = Path.of("/dev/null");
 
-    /** The placeholder for every secret; a warm-up never verifies one. */
-    private static final byte[] SECRET = "made-up".getBytes(StandardCharsets.US_ASCII);
-
     private final WarmUpDag rehearsed;
     private final SlicePlugins plugins;
     private final ClaimedSlice slice;
     private final int[] output = Posix.streamPair();
     private final Map<Edge, int[]> edges = new HashMap<>();
     private final List<TextChannel> agents = new ArrayList<>();
-    private final Map<String, Figures> figures = new ConcurrentHashMap<>();
+
     private volatile boolean stopped;
 
     DryRun(WarmUpDag rehearsed, SlicePlugins plugins, ClaimedSlice slice) {
@@ -98,11 +92,6 @@ final class DryRun {
         }
     }
 
-    /** Returns the statistics of the nodes, by name. */
-    Map<String, Figures> figures() {
-        return Map.copyOf(figures);
-    }
-
     private synchronized void watch(TextChannel agent) {
         agents.add(agent);
         if (stopped) {
@@ -121,8 +110,7 @@ final class DryRun {
         try {
             Optional<Received> said = agent.receive(MESSAGE_BYTES_MAX);
             while (said.isPresent()) {
-                if (Json.read(said.get().message(), SliceMessage.class) instanceof Prepared done) {
-                    done.nodes().forEach(it -> figures.put(it.node(), it));
+                if (Json.read(said.get().message(), SliceMessage.class) instanceof Prepared) {
                     agent.send(Json.bytes(new Commit(1)), List.of());
                     return;
                 }
@@ -215,7 +203,6 @@ final class DryRun {
                                         Posix.open(NOWHERE, OpenMode.APPEND)));
                 case Node.Step it -> {}
             }
-            rehearsed.dag().authority(name).secrets().forEach(it -> given.add(secret(it)));
         }
         List<Edge> all = rehearsed.dag().edges();
         for (int place = 0; place < all.size(); place++) {
@@ -235,13 +222,6 @@ final class DryRun {
             }
         }
         return given;
-    }
-
-    private static Given secret(String name) {
-        int[] ends = Posix.datagramPair();
-        Posix.send(ends[0], SECRET, List.of(), SEND_MILLIS_MAX);
-        Posix.close(ends[0]);
-        return new Given(new Endpoint(Role.SECRET, name, "", "", 0), ends[1]);
     }
 
     private SlicePlan sliceOf(String node) {

@@ -197,22 +197,6 @@ record WarmUpDag(Dag dag, List<SlicePlan> slices) {
         return new SlicePlan("rehearsal", nodes, Resources.STANDARD, List.of(), "");
     }
 
-    /**
-     * Builds the pipeline that converts synthetic rows to a source's format.
-     *
-     * @param contract the contract of the rows
-     * @param scheme the format's scheme
-     */
-    static WarmUpDag made(Contract contract, String scheme, SlicePlugins plugins) {
-        Contract made = WarmUpPipeline.madeUp(contract, plugins);
-        List<Node> nodes =
-                List.of(
-                        new Node.Source("source", SyntheticRows.SCHEME + PATH, made.name(), true),
-                        new Node.Sink(READ, scheme + PATH, made.name()));
-        List<Edge> edges = List.of(new Edge("source", READ, Edge.Kind.ROWS, made.name()));
-        return of(nodes, edges, List.of(made), List.of(List.of("source", READ)));
-    }
-
     private static Node step(String name, Node.Work work, String input, boolean enforced) {
         return new Node.Step(name, work, input, VALUES, enforced);
     }

@@ -1,0 +1,87 @@
+package io.runink.compliance.cluster;
+
+import io.runink.api.barn.Barn;
+import io.runink.api.herd.Herd;
+import io.runink.api.node.NodeLink;
+import io.runink.api.node.NodeResponder;
+import io.runink.api.run.SlicePool;
+import io.runink.json.Json;
+import io.runink.service.compliance.ComplianceError;
+import io.runink.service.context.ServiceContext;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Terminates a herd's reused slices on every node, because rows remain in their memory. */
+@Component(service = NodeResponder.class)
+public final class SliceErasure implements NodeResponder {
+
+    private static final String TOPIC = "retire-slices";
+
+    /** A node waits up to ten seconds for slices that are working. */
+    private static final long RESPONSE_SECONDS_MAX = 30;
+
+    private final SlicePool pool;
+
+    @Activate
+    public SliceErasure(@Reference SlicePool pool) {
+        this.pool = pool;
+    }
+
+    /**
+     * Retires the slices, and returns the nodes that may have some and did not respond.
+     *
+     * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
+     */
+    public static List<String> erase(ServiceContext context, String herd) {
+        Barn barn = context.need(Barn.class);
+        requireRetired(context.need(SlicePool.class).retire(herd), herd);
+        if (barn.alone()) {
+            return List.of();
+        }
+        NodeLink link = context.need(NodeLink.class);
+        List<String> silent = new ArrayList<>();
+        for (String node : link.others()) {
+            try {
+                byte[] response =
+                        link.ask(node, TOPIC, herd.getBytes(StandardCharsets.UTF_8))
+                                .get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
+                requireRetired(Json.read(response, Boolean.class), herd);
+            } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
+                silent.add(node);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                silent.add(node);
+            }
+        }
+        // An older node does not know the request, but then no node reuses slices.
+        Herd defined = barn.image().herds().get(herd);
+        return defined != null && defined.reusesSlices() && barn.upgraded() ? silent : List.of();
+    }
+
+    private static void requireRetired(boolean retired, String herd) {
+        if (!retired) {
+            throw ComplianceError.RUN_OPEN.exception(
+                    "a run of herd '"
+                            + herd
+                            + "' is using a slice whose memory may contain the person's rows",
+                    "wait for it to finish, then approve again");
+        }
+    }
+
+    @Override
+    public String topic() {
+        return TOPIC;
+    }
+
+    @Override
+    public byte[] answer(byte[] question) {
+        return Json.bytes(pool.retire(new String(question, StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,194 @@
+package io.runink.isolation.reuse;
+
+import io.runink.isolation.cgroup.CgroupFiles;
+import io.runink.isolation.sandbox.SandboxVerifier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The release check: inspects a frozen slice in {@code /proc}. It accepts only what is known to be
+ * harmless, so a newer JDK or kernel can prevent reuse, but cannot weaken the check.
+ */
+final class ReleaseVerifier {
+
+    static final String THREAD = "it has retained a thread";
+    static final String VIRTUAL_THREADS = "it has used virtual threads, which cannot be inspected";
+    static final String DESCRIPTOR = "it has retained a file descriptor";
+    static final String MAPPING = "it has retained a memory mapping";
+    static final String PROCESS = "it has retained a child process";
+    static final String FILE = "it has retained a temporary file";
+
+    /** The threads of HotSpot 25 and of the JDK's pools. Linux truncates names to 15 bytes. */
+    private static final Pattern JVM_THREADS =
+            Pattern.compile(
+                    "java|VM Thread|VM Periodic Tas|Reference Handl|Finalizer|Signal Dispatch|Service Thread|Monitor Deflati"
+                            + "|Notification Th|C[12] CompilerThre|Native Heap Tri|Common-Cleaner|ForkJoinPool\\.co|process reaper");
+
+    /** The threads that the JDK starts to schedule virtual threads. */
+    private static final Pattern SCHEDULER_THREADS =
+            Pattern.compile("VirtualThread-u|ForkJoinPool-1-|MasterPoller|(Read|Write)-Poller");
+
+    /** Descriptors that only signal events. The JDK's pollers keep them open. */
+    private static final Set<String> EVENTS =
+            Set.of("anon_inode:[eventpoll]", "anon_inode:[eventfd]");
+
+    /** Mappings without a file. {@code [anon_shmem:…]} is shared, and is therefore not listed. */
+    private static final Pattern ANONYMOUS =
+            Pattern.compile("|\\[(heap|stack|vdso|vvar|vvar_vclock|vsyscall|uprobes|anon:.*)]");
+
+    /** The column of {@code maps} that contains the path. */
+    private static final int MAPPED_PATH = 5;
+
+    private static final Pattern BLANKS = Pattern.compile(" +");
+
+    private final long pid;
+    private final Path process;
+    private final SliceAccess access;
+
+    ReleaseVerifier(long pid, SliceAccess access) {
+        this.pid = pid;
+        this.process = Path.of("/proc", Long.toString(pid));
+        this.access = access;
+    }
+
+    /** Returns the reasons why the slice must not be reused. */
+    List<String> findings(List<ThreadState> threads, boolean virtualThreads) throws IOException {
+        List<String> findings = new ArrayList<>();
+        List<String> others =
+                threads.stream()
+                        .filter(it -> !it.id().equals(Long.toString(pid)))
+                        .map(ThreadState::name)
+                        .filter(JVM_THREADS.asMatchPredicate().negate())
+                        .toList();
+        if (!others.stream().allMatch(SCHEDULER_THREADS.asMatchPredicate())) {
+            findings.add(THREAD);
+        } else if (!others.isEmpty() && !virtualThreads) {
+            findings.add(VIRTUAL_THREADS);
+        }
+        if (retainsDescriptor(threads, virtualThreads)) {
+            findings.add(DESCRIPTOR);
+        }
+        if (retainsMapping()) {
+            findings.add(MAPPING);
+        }
+        if (retainsProcess()) {
+            findings.add(PROCESS);
+        }
+        if (retainsFile()) {
+            findings.add(FILE);
+        }
+        return findings;
+    }
+
+    /** Checks every thread, because a thread can have a descriptor table of its own. */
+    private boolean retainsDescriptor(List<ThreadState> threads, boolean pollers)
+            throws IOException {
+        Set<String> sockets = new HashSet<>();
+        for (ThreadState thread : threads) {
+            Path task = process.resolve("task/" + thread.id());
+            Path table = task.resolve("fd");
+            List<String> numbers = ProcFiles.names(table);
+            Map<String, String> original = access.descriptors();
+            if (!numbers.containsAll(original.keySet())) {
+                return true;
+            }
+            for (String number : numbers) {
+                String target = Files.readSymbolicLink(table.resolve(number)).toString();
+                boolean permitted =
+                        original.containsKey(number)
+                                ? target.equals(original.get(number))
+                                : access.mayRead(target)
+                                        || (pollers && EVENTS.contains(target))
+                                        || sockets.contains(target)
+                                        || (sockets.isEmpty()
+                                                && inert(task, number, target)
+                                                && sockets.add(target));
+                if (!permitted) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns whether a descriptor can be the socket that the JDK keeps open to interrupt blocked
+     * calls: half of a stream pair that was created in the slice's network namespace, and so is not
+     * a grant, with no descriptors in its queue.
+     */
+    private boolean inert(Path task, String number, String target) throws IOException {
+        if (!target.startsWith("socket:[")
+                || !ProcFiles.lines(task.resolve("fdinfo/" + number)).contains("scm_fds: 0")) {
+            return false;
+        }
+        // The last columns are the type (stream), the state (connected) and the inode.
+        List<String> pair =
+                List.of("0001", "03", target.substring("socket:[".length(), target.length() - 1));
+        return ProcFiles.lines(process.resolve("net/unix")).stream()
+                .map(line -> List.of(BLANKS.split(line)))
+                .anyMatch(it -> it.size() == 7 && it.subList(4, 7).equals(pair));
+    }
+
+    /** All threads of a process share its mappings. */
+    private boolean retainsMapping() throws IOException {
+        List<String> mappings = ProcFiles.lines(process.resolve("maps"));
+        for (String line : mappings) {
+            String[] columns = BLANKS.split(line, MAPPED_PATH + 1);
+            String path = columns.length > MAPPED_PATH ? columns[MAPPED_PATH] : "";
+            if (!ANONYMOUS.matcher(path).matches() && !access.mayRead(path)) {
+                return true;
+            }
+        }
+        return mappings.isEmpty();
+    }
+
+    private boolean retainsProcess() throws IOException {
+        if (access.sandboxed()) {
+            // The slice's own /proc lists its PID namespace, in which it is process 1.
+            return !processes(process.resolve("root/proc")).equals(List.of("1"));
+        }
+        String self = Long.toString(pid);
+        for (String other : processes(Path.of("/proc"))) {
+            // The state, the parent and the process group follow the name, which is in parentheses.
+            String stat = String.join(" ", CgroupFiles.lines(Path.of("/proc", other, "stat")));
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 4);
+            if (!other.equals(self)
+                    && fields.length == 4
+                    && (fields[1].equals(self) || fields[2].equals(self))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<String> processes(Path proc) throws IOException {
+        return ProcFiles.names(proc).stream()
+                .filter(it -> Character.isDigit(it.charAt(0)))
+                .toList();
+    }
+
+    private boolean retainsFile() throws IOException {
+        for (Path directory : access.writable()) {
+            if (!ProcFiles.names(directory).isEmpty()) {
+                return true;
+            }
+        }
+        return access.sandboxed() && !ProcFiles.names(process.resolve("root/tmp")).isEmpty();
+    }
+
+    /** Returns the resident memory of the slice that the kernel cannot reclaim. */
+    long retainedBytes() throws IOException {
+        String size = SandboxVerifier.value(ProcFiles.lines(process.resolve("status")), "RssAnon");
+        if (!size.endsWith(" kB")) {
+            throw new IOException("the kernel does not report anonymous memory");
+        }
+        return Long.parseLong(size.substring(0, size.indexOf(' '))) * 1024;
+    }
+}
