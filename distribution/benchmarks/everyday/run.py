@@ -2,8 +2,8 @@
 """Measures six everyday pipelines in Runink, DuckDB and Polars, and verifies every result.
 
 Runink's time is that of the whole `runi run` command on a warm server. DuckDB and Polars run inside
-this process, so their times exclude startup. The engines take turns, and each waits until Runink
-has warmed up its next slices, which is not timed. Requires a built distribution, an idle machine,
+this process, so their times exclude startup. The engines take turns, and each waits until the
+machine is idle, which is not timed. Requires a built distribution, an idle machine,
 and a Python with DuckDB and Polars:
 
     micromamba create -p peers -c conda-forge python-duckdb polars
@@ -29,7 +29,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 RUNI = ROOT / "distribution/assembly/target/runink/bin/runi"
 CUSTOMERS = 250_000
-# A replacement slice warms up in the background; the next engine must not compete with it.
+# The JIT compiler may still be working after a run; the next engine must not compete with it.
 IDLE_SHARE = 0.9
 IDLE_SECONDS_MAX = 40
 # Longer than the pause of 0.5 s after which the pool starts replacements.

@@ -13,7 +13,6 @@ import io.runink.api.plan.Resources;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.Endpoint;
-import io.runink.api.slice.RehearsalPlan;
 import io.runink.api.slice.SliceMessage;
 import io.runink.isolation.LauncherComponent;
 import io.runink.json.Json;
@@ -92,7 +91,7 @@ final class SlicesBenchmark {
     private void slices() throws Exception {
         timed("cold start to first code, ms", () -> {
             long began = System.nanoTime();
-            try (SliceProcess slice = start(false)) {
+            try (SliceProcess slice = start()) {
                 claim(slice);
                 await(slice, SliceMessage.Working.class);
                 double millis = millis(began);
@@ -102,9 +101,9 @@ final class SlicesBenchmark {
         });
         List<SliceProcess> pool = new ArrayList<>();
         for (int i = 0; i < trials; i++) {
-            SliceProcess slice = start(true);
+            SliceProcess slice = start();
             slice.awaited(false);
-            slice.control().send(Json.bytes(RehearsalPlan.ANY), List.of());
+            slice.control().send(Json.bytes(new SliceMessage.WarmUp()), List.of());
             await(slice, SliceMessage.Parked.class);
             pool.add(slice);
         }
@@ -182,7 +181,7 @@ final class SlicesBenchmark {
                 sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1));
     }
 
-    private SliceProcess start(boolean rehearses) {
+    private SliceProcess start() {
         Path plugins = distribution.resolve("lib/plugins");
         Path cache = distribution.resolve("lib/slice.aot");
         List<LaunchSpec.Bind> binds =
@@ -205,7 +204,7 @@ final class SlicesBenchmark {
                                 List.of(),
                                 SliceJvm.Pace.QUICK,
                                 true,
-                                rehearses),
+                                false),
                         work.resolve("slices.log")));
     }
 

@@ -38,6 +38,7 @@ HERD = """id = "bench"
 
 [policy]
 isolation = "{isolation}"
+reuse-slices = true
 
 [grants]
 commands = ["sh", "true"]
@@ -186,7 +187,7 @@ class Runink:
         wait_until("all tasks wait", all_wait, interval=5)
         print(f"{count} tasks wait after {time.monotonic() - start:.0f} s")
         busy = self.cpu_percent()
-        # Slices without a run are the pool that every server keeps warm.
+        # Slices without a run are idle in the pool.
         slices = self.command("slices", "list")["slices"]
         held = sum(bool(it.get("run")) for it in slices)
         print(f"slices held: {held}, target 0; in the pool: {len(slices) - held}")

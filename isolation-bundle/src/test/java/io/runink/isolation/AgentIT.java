@@ -118,6 +118,7 @@ final class AgentIT {
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
+                "--add-opens=java.base/java.io=ALL-UNNAMED",
                 "-cp",
                 CodePlace.ofTests(folder),
                 AgentProgram.class.getName(),

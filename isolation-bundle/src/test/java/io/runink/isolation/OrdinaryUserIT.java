@@ -44,7 +44,8 @@ final class OrdinaryUserIT {
                         SliceLauncherIT.class,
                         AgentIT.class,
                         ListeningIT.class,
-                        ProgramIT.class);
+                        ProgramIT.class,
+                        ReleaseCheckIT.class);
         List<String> lines = run(List.of(), suites);
 
         assertThat(lines)

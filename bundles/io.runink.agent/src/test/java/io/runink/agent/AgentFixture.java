@@ -1,8 +1,5 @@
 package io.runink.agent;
 
-import io.runink.api.contract.DataType;
-import io.runink.api.contract.Field;
-import io.runink.api.contract.Contract;
 import io.runink.agent.command.CommandLauncher;
 import io.runink.agent.depot.FileFetcher;
 import io.runink.agent.depot.RunReplica;
@@ -22,6 +19,9 @@ import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.command.KernelInfo;
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
@@ -65,8 +65,25 @@ import org.jspecify.annotations.Nullable;
 /** An agent on an in-memory Barn, whose slices are scripted threads. */
 public final class AgentFixture implements AutoCloseable {
 
-    private static final Contract CONTRACT = new Contract("C", "c", "1.0.0", "", "",
- List.of(new Field("id", "id", DataType.of(DataType.Kind.STRING), false, null, null)), List.of(), null, null, null);
+    private static final Contract CONTRACT =
+            new Contract(
+                    "C",
+                    "c",
+                    "1.0.0",
+                    "",
+                    "",
+                    List.of(
+                            new Field(
+                                    "id",
+                                    "id",
+                                    DataType.of(DataType.Kind.STRING),
+                                    false,
+                                    null,
+                                    null)),
+                    List.of(),
+                    null,
+                    null,
+                    null);
 
     private Dag dag() {
         return new Dag(

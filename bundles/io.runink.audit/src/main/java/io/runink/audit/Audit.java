@@ -8,6 +8,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.RunCause;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class Audit {
 
     private final Runs runs;
+    private final RunCause cause;
     private final Path home;
     private final Request request;
     private final Dag dag;
@@ -49,8 +51,9 @@ final class Audit {
     private final ViolationIndex labels = new ViolationIndex();
     private final ViolationIndex rejected = new ViolationIndex();
 
-    Audit(Runs runs, Path home, Request request) {
+    Audit(Runs runs, Path home, Request request, RunCause cause) {
         this.runs = runs;
+        this.cause = cause;
         this.home = home;
         this.request = request;
         this.dag = request.compiled().dag();
@@ -123,6 +126,7 @@ final class Audit {
                                     .inputs(Map.of(source.name(), dataset.toString()))
                                     .isolation(request.isolation())
                                     .parameters(request.parameters())
+                                    .again(cause.addedTo(Map.of()))
                                     .dryRun(true)
                                     .rejections(rejections)
                                     .build()

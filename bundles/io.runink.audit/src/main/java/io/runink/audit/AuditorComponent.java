@@ -1,7 +1,9 @@
 package io.runink.audit;
 
+import io.runink.api.access.Principal;
 import io.runink.api.audit.Auditor;
 import io.runink.api.command.KernelInfo;
+import io.runink.api.deploy.RunCause;
 import io.runink.api.run.RunProgress;
 import io.runink.api.run.Runs;
 import java.util.function.Consumer;
@@ -25,7 +27,12 @@ public final class AuditorComponent implements Auditor {
 
     @Override
     public Report audit(Request request, Consumer<RunProgress> progress) {
-        return new Audit(runs, kernel.home(), request).make(progress);
+        return new Audit(runs, kernel.home(), request, RunCause.UNKNOWN).make(progress);
+    }
+
+    @Override
+    public Report audit(Request request, Principal user, Consumer<RunProgress> progress) {
+        return new Audit(runs, kernel.home(), request, RunCause.manual(user)).make(progress);
     }
 
     @Override

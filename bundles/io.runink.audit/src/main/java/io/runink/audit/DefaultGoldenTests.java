@@ -51,7 +51,7 @@ public final class DefaultGoldenTests implements GoldenTests {
                         caller.workspace().root(),
                         request.parameters());
         try (ProgressListener progress = caller.listener().progress()) {
-            Auditor.Report report = auditor.audit(audit, progress::progress);
+            Auditor.Report report = auditor.audit(audit, caller.who(), progress::progress);
             return new AuditResult(
                     report.rows(),
                     report.accepted(),

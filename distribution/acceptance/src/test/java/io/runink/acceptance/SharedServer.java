@@ -30,7 +30,9 @@ final class SharedServer {
                 server.run("server", "start").exits(0);
                 // Scenarios that name no herd have this one, whatever others are defined.
                 Path herd = server.folder().resolve("default.herd");
-                Files.writeString(herd, "id = \"default\"\n[labels]\nof = \"tests\"\n");
+                Files.writeString(
+                        herd,
+                        "id = \"default\"\n[labels]\nof = \"tests\"\n[policy]\nreuse-slices = true\n");
                 server.run("herd", "apply", herd.toString()).exits(0);
                 return server;
             } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.runink.api.audit;
 
+import io.runink.api.access.Principal;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.IsolationLevel;
@@ -91,6 +92,14 @@ public interface Auditor {
      * @throws io.runink.api.error.RuninkException if the data cannot be opened or the run failed
      */
     Report audit(Request request, Consumer<RunProgress> progress);
+
+    /**
+     * Runs an audit with the platform's privileges, and records the user who requested it. The
+     * caller must have authorized that user.
+     */
+    default Report audit(Request request, Principal user, Consumer<RunProgress> progress) {
+        return audit(request, progress);
+    }
 
     /**
      * Renders a report as JUnit XML. Each finding is a failed test case, and each rule is a passed

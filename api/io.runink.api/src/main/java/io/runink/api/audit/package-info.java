@@ -1,6 +1,6 @@
 /** Audits of a scenario and its contracts against sample data. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.runink.api.audit;
 

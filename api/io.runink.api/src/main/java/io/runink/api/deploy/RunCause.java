@@ -50,10 +50,18 @@ public record RunCause(Kind trigger, String user) {
                         ? Kind.REPLAY
                         : request.retried().isEmpty() ? Kind.MANUAL : Kind.RETRY;
         if (who == null) {
-            return new RunCause(kind, "");
+            // The platform starts an audit for the user that the request names.
+            return new RunCause(
+                    kind, kind == Kind.MANUAL ? request.again().getOrDefault(USER, "") : "");
         }
+        return new RunCause(kind, manual(who).user());
+    }
+
+    /** Returns the cause of a run that a user starts. */
+    public static RunCause manual(Principal who) {
         // The name of a user contains no space, so it cannot be mistaken for "the owner".
-        return new RunCause(kind, who.kind() == Principal.Kind.OWNER ? who.toString() : who.name());
+        return new RunCause(
+                Kind.MANUAL, who.kind() == Principal.Kind.OWNER ? who.toString() : who.name());
     }
 
     /**

@@ -1,6 +1,6 @@
 /** Deployments, their triggers and their scheduling state. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.runink.api.deploy;
 

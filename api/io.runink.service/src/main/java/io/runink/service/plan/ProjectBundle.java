@@ -202,7 +202,8 @@ public record ProjectBundle(
      * Returns the herd as it is after this bundle is applied. A registered one keeps its grants.
      */
     public Herd herd(BarnImage image) {
-        Herd created = definition == null ? Herd.named(herd) : definition;
+        Herd standard = environment == null ? Herd.named(herd) : Herd.named(herd).reusingSlices();
+        Herd created = definition == null ? standard : definition;
         return image.herds().getOrDefault(herd, created).in(environment);
     }
 

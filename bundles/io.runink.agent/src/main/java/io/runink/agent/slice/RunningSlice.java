@@ -15,6 +15,7 @@ import io.runink.json.Json;
 import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +167,10 @@ public final class RunningSlice implements AutoCloseable {
         slice.listen(_ -> false);
         ReleaseCheck found = process.release(key.get().builtIn());
         if (!message.quiescent()) {
-            found = new ReleaseCheck(found.claim(), 0, List.of("it has retained a thread or task"));
+            List<String> findings = new ArrayList<>(found.findings());
+            findings.add(
+                    "its run has left a thread or task running, or replaced a standard stream");
+            found = new ReleaseCheck(found.claim(), 0, findings);
         }
         check = found;
         if (found.passed()) {
