@@ -3569,6 +3569,7 @@ export interface components {
             };
             name: string;
             quota: components["schemas"]["HerdQuota"];
+            reuseSlices: boolean;
             sharedSlice: boolean;
             slicePerStep: boolean;
             /** Format: int32 */
@@ -3617,6 +3618,7 @@ export interface components {
             };
             name: string;
             quota: components["schemas"]["HerdQuota"];
+            reuseSlices: boolean;
             sharedSlice: boolean;
             slicePerStep: boolean;
             /** Format: int32 */
@@ -3729,6 +3731,8 @@ export interface components {
             dataset: string;
         };
         LiveSlice: {
+            /** Format: int32 */
+            claims: number;
             herd: string;
             isolation: components["schemas"]["IsolationLevel"];
             limits: components["schemas"]["Resources"];
@@ -3746,7 +3750,7 @@ export interface components {
             usage: components["schemas"]["SliceUsage"] | null;
         };
         /** @enum {string} */
-        LiveSliceState: "STARTING" | "PARKED" | "WORKING";
+        LiveSliceState: "STARTING" | "PARKED" | "WORKING" | "IDLE";
         Location: {
             /** Format: int32 */
             column: number;
@@ -4637,6 +4641,8 @@ export interface components {
         RunReportStepFigures: {
             /** Format: int64 */
             batches: number;
+            /** Format: int32 */
+            earlierClaims?: number;
             isolation: string;
             /** Format: int64 */
             memoryLimitBytes: number;
@@ -4786,9 +4792,14 @@ export interface components {
             /** Format: int64 */
             cold: number;
             /** Format: int64 */
+            failedChecks: number;
+            /** Format: int64 */
             fallbacks: number;
+            lastFinding: string;
             /** Format: int64 */
             parkedBytes: number;
+            /** Format: int64 */
+            reused: number;
             /** Format: int64 */
             warm: number;
         };

@@ -191,7 +191,7 @@ final class StartedSlice implements SliceProcess {
     }
 
     @Override
-    public ReleaseCheck release(boolean virtualThreads) {
+    public ReleaseCheck release(boolean builtIn) {
         if (freezer == null) {
             return ReleaseCheck.failed("it is an external program");
         }
@@ -199,7 +199,7 @@ final class StartedSlice implements SliceProcess {
         if (claim.outOfMemory() || claim.processesRefused() > 0) {
             return new ReleaseCheck(claim, 0, List.of("it has reached a resource limit"));
         }
-        ReleaseCheck check = freezer.freeze(claim, virtualThreads);
+        ReleaseCheck check = freezer.freeze(claim, builtIn);
         if (check.passed()) {
             output.flush();
         }

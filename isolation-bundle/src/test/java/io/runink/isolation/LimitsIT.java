@@ -158,8 +158,10 @@ final class LimitsIT {
         LaunchSpec spec =
                 limited(
                         TestSlices.SMALL,
-                        // The filter denies setsid to slices. The children must remain all the same.
-                        "n=0; while [ $n -lt 10 ]; do { setsid sleep 300 || exec sleep 300; } &" + " n=$((n+1)); done; echo up >&3; wait");
+                        // The filter denies setsid to slices. The children must remain all the
+                        // same.
+                        "n=0; while [ $n -lt 10 ]; do { setsid sleep 300 || exec sleep 300; } &"
+                                + " n=$((n+1)); done; echo up >&3; wait");
         try (SliceProcess slice = slices.launcher().launch(spec)) {
             assertThat(slice.control().receive()).isPresent();
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Applies the release check to Perl programs, which can make the system calls that a JVM cannot.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SuppressWarnings("InlineFormatString") // The program is too long to inline.
 final class ReleaseCheckIT {
 
     /** Receives a granted descriptor as {@code $grant}, acts, reports that, and echoes messages. */

@@ -93,6 +93,7 @@ final class SlicesCommandTest {
                         "SLICE",
                         "ISOLATION",
                         "PID",
+                        "CLAIMS",
                         "MEMORY",
                         "LIMIT",
                         "CPU",
@@ -103,8 +104,8 @@ final class SlicesCommandTest {
         assertThat(lines[2]).startsWith("runink-1-2  parked   team  -       full");
         assertThat(lines[4])
                 .isEqualTo(
-                        "Claims since the server started: 7 warm, 2 cold, 1 cold because"
-                                + " a warm slice was gone. Parked: 56 MiB of 1.0 GiB.");
+                        "Claims since the server started: 0 reused, 7 warm, 2 cold, 1 cold because a warm slice was gone.");
+        assertThat(lines[5]).isEqualTo("Idle and parked slices use 56 MiB of 1.0 GiB.");
     }
 
     @Test
@@ -144,6 +145,12 @@ final class SlicesCommandTest {
         assertThat(document.get("pool"))
                 .isEqualTo(
                         Map.of(
+                                "reused",
+                                0,
+                                "failedChecks",
+                                0,
+                                "lastFinding",
+                                "",
                                 "warm",
                                 7,
                                 "cold",

@@ -53,6 +53,7 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
     private List<String> missing = List.of();
     private List<String> behind = List.of();
     private String otherLock = "";
+    private String otherRetired = "true";
 
     ClusterErasureTest(@TempDir Path root) throws IOException {
         bench = new ComplianceFixture(root);
@@ -112,6 +113,9 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
 
     @Override
     public CompletableFuture<byte[]> ask(String node, String topic, byte[] question) {
+        if (topic.equals("retire-slices")) {
+            return CompletableFuture.completedFuture(otherRetired.getBytes(StandardCharsets.UTF_8));
+        }
         try {
             return CompletableFuture.completedFuture(
                     topic.equals(other.topic())
@@ -179,6 +183,19 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
         behind = List.of();
         assertThat(approve().passed()).isTrue();
         assertThat(bench.barn.image().governance().vault("inn").secrets()).isEmpty();
+    }
+
+    @Test
+    void aReusedSliceThatIsStillWorkingOnAnyNodePreventsTheCertificate() {
+        bench.sliceWorking = true;
+        assertThatThrownBy(this::approve).hasMessageContaining("RNK-COMPLIANCE-007");
+        bench.sliceWorking = false;
+        otherRetired = "false";
+        assertThatThrownBy(this::approve).hasMessageContaining("RNK-COMPLIANCE-007");
+        otherRetired = "true";
+
+        assertThat(approve().passed()).isTrue();
+        assertThat(bench.retired).containsOnly("inn");
     }
 
     @Test

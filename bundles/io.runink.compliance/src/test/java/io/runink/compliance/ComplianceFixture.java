@@ -12,15 +12,18 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.evolution.Change;
+import io.runink.api.herd.IsolationLevel;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.log.DecisionLog;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plan.RowReplay;
+import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.api.run.SlicePool;
 import io.runink.api.secret.SecretStore;
 import io.runink.json.Json;
 import io.runink.ledger.Dsse;
@@ -94,6 +97,11 @@ public final class ComplianceFixture extends ServiceBench {
     private final Map<String, Erasure> erasures = new TreeMap<>();
     private final Map<String, byte[]> secrets = new HashMap<>();
 
+    final List<String> retired = new ArrayList<>();
+
+    /** Whether a run is using a reused slice. */
+    boolean sliceWorking;
+
     public ComplianceFixture(Path root) throws IOException {
         super(root);
         add(Barn.class, new RunsInBarn());
@@ -101,6 +109,7 @@ public final class ComplianceFixture extends ServiceBench {
         add(ErasureLog.class, new Requests());
         add(SecretStore.class, new Secrets());
         add(LineageQueries.class, new Lineage());
+        add(SlicePool.class, new Slices());
         add(RowSearch.class, new NoMatches());
         add(QuarantineService.class, only(QuarantineService.class, "discardErased", null));
         add(RowTracking.class, only(RowTracking.class, "track", new NoRows()));
@@ -128,6 +137,18 @@ public final class ComplianceFixture extends ServiceBench {
                                 "a test"));
         Files.createDirectories(home.resolve("dags"));
         Files.writeString(new DagStore(home).jar(Samples.DIGEST), "");
+    }
+
+    /** Records the herds whose slices are retired. */
+    private final class Slices implements SlicePool {
+        @Override
+        public void prepare(List<SlicePlan> slices, IsolationLevel isolation, long inputBytes) {}
+
+        @Override
+        public boolean retire(String herd) {
+            retired.add(herd);
+            return !sliceWorking;
+        }
     }
 
     private <T> void add(Class<T> type, T service) {

@@ -103,8 +103,8 @@ final class MetricsTest {
         assertThat(metrics.scrape())
                 .contains("runink_slices{state=\"parked\"} 0.0")
                 .contains("runink_slices_claims_total{start=\"warm\"} 7.0")
-.contains("runink_slices_claims_total{start=\"reused\"} 11.0")
-.contains("runink_slices_failed_checks_total 3.0")
+                .contains("runink_slices_claims_total{start=\"reused\"} 11.0")
+                .contains("runink_slices_failed_checks_total 3.0")
                 .contains("runink_slices_claims_total{start=\"cold\"} 2.0")
                 .contains("runink_slices_claims_total{start=\"fallback\"} 1.0")
                 .contains("runink_slices_parked_bytes 56.0");

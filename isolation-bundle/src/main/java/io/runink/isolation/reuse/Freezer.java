@@ -57,13 +57,13 @@ public final class Freezer {
      * Freezes and inspects the slice.
      *
      * @param claim the resource usage of the finished claim
-     * @param virtualThreads whether the slice may have used virtual threads
+     * @param builtIn whether the slice runs only Runink's code
      */
-    public ReleaseCheck freeze(SliceExit claim, boolean virtualThreads) {
+    public ReleaseCheck freeze(SliceExit claim, boolean builtIn) {
         try {
             for (int attempt = 1; ; attempt++) {
                 List<ThreadState> threads = stop();
-                List<String> findings = verifier.findings(threads, virtualThreads);
+                List<String> findings = verifier.findings(threads, builtIn);
                 long retained = verifier.retainedBytes();
                 boolean ran = !threads.equals(ThreadState.of(directory));
                 if (attempt == ATTEMPTS

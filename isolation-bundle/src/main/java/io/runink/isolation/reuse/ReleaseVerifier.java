@@ -59,7 +59,7 @@ final class ReleaseVerifier {
     }
 
     /** Returns the reasons why the slice must not be reused. */
-    List<String> findings(List<ThreadState> threads, boolean virtualThreads) throws IOException {
+    List<String> findings(List<ThreadState> threads, boolean builtIn) throws IOException {
         List<String> findings = new ArrayList<>();
         List<String> others =
                 threads.stream()
@@ -69,13 +69,13 @@ final class ReleaseVerifier {
                         .toList();
         if (!others.stream().allMatch(SCHEDULER_THREADS.asMatchPredicate())) {
             findings.add(THREAD);
-        } else if (!others.isEmpty() && !virtualThreads) {
+        } else if (!others.isEmpty() && !builtIn) {
             findings.add(VIRTUAL_THREADS);
         }
-        if (retainsDescriptor(threads, virtualThreads)) {
+        if (retainsDescriptor(threads, builtIn)) {
             findings.add(DESCRIPTOR);
         }
-        if (retainsMapping()) {
+        if (retainsMapping(builtIn)) {
             findings.add(MAPPING);
         }
         if (retainsProcess()) {
@@ -88,7 +88,7 @@ final class ReleaseVerifier {
     }
 
     /** Checks every thread, because a thread can have a descriptor table of its own. */
-    private boolean retainsDescriptor(List<ThreadState> threads, boolean pollers)
+    private boolean retainsDescriptor(List<ThreadState> threads, boolean builtIn)
             throws IOException {
         Set<String> sockets = new HashSet<>();
         for (ThreadState thread : threads) {
@@ -105,7 +105,7 @@ final class ReleaseVerifier {
                         original.containsKey(number)
                                 ? target.equals(original.get(number))
                                 : access.mayRead(target)
-                                        || (pollers && EVENTS.contains(target))
+                                        || (builtIn && EVENTS.contains(target))
                                         || sockets.contains(target)
                                         || (sockets.isEmpty()
                                                 && inert(task, number, target)
@@ -137,12 +137,14 @@ final class ReleaseVerifier {
     }
 
     /** All threads of a process share its mappings. */
-    private boolean retainsMapping() throws IOException {
+    private boolean retainsMapping(boolean builtIn) throws IOException {
         List<String> mappings = ProcFiles.lines(process.resolve("maps"));
         for (String line : mappings) {
             String[] columns = BLANKS.split(line, MAPPED_PATH + 1);
             String path = columns.length > MAPPED_PATH ? columns[MAPPED_PATH] : "";
-            if (!ANONYMOUS.matcher(path).matches() && !access.mayRead(path)) {
+            // A private mapping of a deleted file gives no more access than anonymous memory.
+            boolean library = builtIn && columns[1].endsWith("p") && path.endsWith(".so (deleted)");
+            if (!ANONYMOUS.matcher(path).matches() && !access.mayRead(path) && !library) {
                 return true;
             }
         }

@@ -55,10 +55,10 @@ public interface SliceProcess extends AutoCloseable {
      * Freezes a slice that has finished a claim, verifies that it has retained no access that the
      * claim granted, and flushes its output. Unless the check passes, the caller must kill it.
      *
-     * @param virtualThreads whether the slice may have used virtual threads, which cannot be
-     *     inspected
+     * @param builtIn whether the slice runs only Runink's code, which may use virtual threads and
+     *     unpack native libraries
      */
-    default ReleaseCheck release(boolean virtualThreads) {
+    default ReleaseCheck release(boolean builtIn) {
         return ReleaseCheck.failed("it cannot be frozen");
     }
 

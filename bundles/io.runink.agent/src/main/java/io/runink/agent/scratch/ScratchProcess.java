@@ -142,9 +142,9 @@ public final class ScratchProcess implements SliceProcess {
     }
 
     @Override
-    public ReleaseCheck release(boolean virtualThreads) {
+    public ReleaseCheck release(boolean builtIn) {
         limit = new Limit(0, () -> {});
-        return process.release(virtualThreads);
+        return process.release(builtIn);
     }
 
     @Override

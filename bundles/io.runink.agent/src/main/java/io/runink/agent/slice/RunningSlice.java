@@ -70,6 +70,7 @@ public final class RunningSlice implements AutoCloseable {
         this.key = slice.key();
         this.earlierClaims = slice.claims() - 1;
         process.filterOutput(output.filter());
+        slice.onEnd(this::exited);
     }
 
     public PooledSlice slice() {
@@ -92,7 +93,7 @@ public final class RunningSlice implements AutoCloseable {
     public void claim(Claim claim, List<Grants.Grant> grants, BlockingQueue<Event> events) {
         claimedNanos = System.nanoTime();
         slice.listen(message -> handle(message) && events.add(new Event(plan.name())));
-        slice.onEnd(this::exited);
+
         CompletableFuture<Void> _ = exit.thenRun(() -> events.add(new Event(plan.name())));
         Claim granted =
                 process instanceof ScratchProcess scratch

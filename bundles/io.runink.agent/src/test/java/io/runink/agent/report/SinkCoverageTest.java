@@ -18,6 +18,7 @@ import io.runink.barn.state.FormatVersion;
 import io.runink.barn.state.testing.Samples;
 import io.runink.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -117,7 +118,7 @@ final class SinkCoverageTest {
     }
 
     @Test
-    void onlyReportsWithCountsNeedTheNewestFormat() {
+    void onlyReportsWithCountsNeedFormatEight() {
         RunReport plain = Samples.report("r1", RunStatus.COMPLETED);
         RunReport counted =
                 Reports.counted(plain, Map.of("out", new RunReport.Changes(1, 1, 1, 2)));
@@ -130,5 +131,32 @@ final class SinkCoverageTest {
                 .isEqualTo(FormatVersion.FIRST);
         assertThat(FormatVersion.of(new BarnCommand.EndRun("r1", RunStatus.COMPLETED, counted)))
                 .isEqualTo(FormatVersion.EIGHTH);
+    }
+
+    @Test
+    void onlyReportsWithReusedSlicesNeedFormatTen() {
+        for (Integer earlier : Arrays.asList(null, 3)) {
+            var step =
+                    new RunReport.StepFigures(
+                            "a", "a", 1, 1, "full", 0, 0, 0, 0, 0, 0, 0, 0, List.of(), earlier);
+            var report =
+                    new RunReport(
+                            "r1",
+                            "h",
+                            "completed",
+                            "d",
+                            "full",
+                            RunReport.Rows.NONE,
+                            List.of(step),
+                            List.of(),
+                            null,
+                            0,
+                            List.of());
+
+            assertThat(Json.text(report).contains("earlierClaims")).isEqualTo(earlier != null);
+            assertThat(Json.read(Json.bytes(report), RunReport.class)).isEqualTo(report);
+            assertThat(FormatVersion.of(new BarnCommand.EndRun("r1", RunStatus.COMPLETED, report)))
+                    .isEqualTo(earlier == null ? FormatVersion.FIRST : FormatVersion.TENTH);
+        }
     }
 }

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 final class ReuseKeyTest {
 
     /** The properties. In a combination, each is one bit that selects one of two values. */
+    @SuppressWarnings("EnumOrdinal")
     enum Property {
         HERD,
         GRANT,
@@ -54,11 +55,15 @@ final class ReuseKeyTest {
         THIRD_PARTY;
 
         boolean in(int combination) {
-            return (combination >> ordinal() & 1) == 1;
+            return (combination & bit()) != 0;
+        }
+
+        int bit() {
+            return 1 << ordinal();
         }
 
         int without(int combination) {
-            return combination & ~(1 << ordinal());
+            return combination & ~bit();
         }
     }
 
@@ -187,7 +192,7 @@ final class ReuseKeyTest {
     void onlyNewSecretsOrSettingsSupersedeAKey() {
         List<Property> superseding = new ArrayList<>();
         for (Property it : Property.values()) {
-            if (key(1 << it.ordinal()).supersedes(key(0))) {
+            if (key(it.bit()).supersedes(key(0))) {
                 superseding.add(it);
             }
         }

@@ -1,6 +1,7 @@
 package io.runink.connector.iceberg.read;
 
 import io.runink.connector.iceberg.table.IcebergError;
+import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.connector.SourceContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,12 +60,13 @@ record Selection(Schema schema, List<FileScanTask> files, String bookmark, long 
 
     private static List<FileScanTask> plan(Table table, Optional<Bookmark> before, long last) {
         if (before.isEmpty()) {
-            return files(table.newScan().useSnapshot(last).planFiles());
+            return files(table.newScan().planWith(Workers.POOL).useSnapshot(last).planFiles());
         }
         return before.get().snapshot() == last
                 ? List.of()
                 : files(
                         table.newIncrementalAppendScan()
+                                .planWith(Workers.POOL)
                                 .fromSnapshotExclusive(before.get().snapshot())
                                 .toSnapshot(last)
                                 .planFiles());

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.connector.iceberg.table.IcebergError;
 import io.runink.connector.iceberg.table.ParquetFiles;
+import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.connector.Malformation;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceColumns;
@@ -72,7 +73,8 @@ public final class TableRows {
     /** Returns the files of the current snapshot that can contain rows that match a filter. */
     public static List<Part> plan(Table table, Expression filter) {
         List<Part> parts = new ArrayList<>();
-        try (CloseableIterable<FileScanTask> tasks = table.newScan().filter(filter).planFiles()) {
+        try (CloseableIterable<FileScanTask> tasks =
+                table.newScan().planWith(Workers.POOL).filter(filter).planFiles()) {
             tasks.forEach(it -> parts.add(new Part(it.file(), it.spec(), it.deletes())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

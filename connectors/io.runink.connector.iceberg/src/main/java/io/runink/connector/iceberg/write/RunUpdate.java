@@ -8,6 +8,7 @@ import io.runink.connector.iceberg.compare.RemovedRows;
 import io.runink.connector.iceberg.read.TableRows;
 import io.runink.connector.iceberg.table.IcebergError;
 import io.runink.connector.iceberg.table.TableFiles;
+import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import java.io.IOException;
 import java.util.Arrays;
@@ -109,7 +110,8 @@ final class RunUpdate {
             }
         }
         Transaction all = table.newTransaction();
-        OverwriteFiles replace = all.newOverwrite().overwriteByRowFilter(Expressions.alwaysTrue());
+        OverwriteFiles replace =
+                Workers.of(all.newOverwrite()).overwriteByRowFilter(Expressions.alwaysTrue());
         files.forEach(replace::addFile);
         RunMarker.Outcome outcome =
                 new RunMarker.Outcome(attempt, true, new Changes(rows, 0, 0, deleted));
@@ -156,13 +158,14 @@ final class RunUpdate {
                 scanned.stream().filter(it -> !it.positions().isEmpty()).toList();
         Transaction all = table.newTransaction();
         if (removed.isEmpty()) {
-            AppendFiles append = all.newAppend();
+            AppendFiles append = Workers.of(all.newAppend());
             added.forEach(append::appendFile);
             run.commit(all, append, outcome);
             return outcome;
         }
         RowDelta delta =
-                all.newRowDelta().validateFromSnapshot(table.currentSnapshot().snapshotId());
+                Workers.of(all.newRowDelta())
+                        .validateFromSnapshot(table.currentSnapshot().snapshotId());
         added.forEach(delta::addRows);
         DeleteFileWriter writer = new DeleteFileWriter((TableFiles) table.io(), sink.parquet());
         for (int i = 0; i < removed.size(); i++) {

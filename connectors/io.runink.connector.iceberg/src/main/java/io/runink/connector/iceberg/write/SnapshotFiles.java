@@ -2,6 +2,7 @@ package io.runink.connector.iceberg.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.storage.StoredFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -128,7 +129,7 @@ final class SnapshotFiles {
         }
         // Outside a transaction, the library looks for the new snapshot in the pinned state.
         Transaction all = table.newTransaction();
-        all.rewriteManifests()
+        Workers.of(all.rewriteManifests())
                 .clusterBy(_ -> "")
                 .rewriteIf(it -> !Collections.disjoint(files, removed(it)))
                 .commit();

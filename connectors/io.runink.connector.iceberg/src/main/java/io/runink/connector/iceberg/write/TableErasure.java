@@ -8,6 +8,7 @@ import io.runink.connector.iceberg.read.TableRows.Part;
 import io.runink.connector.iceberg.schema.TableSchemas;
 import io.runink.connector.iceberg.table.IcebergError;
 import io.runink.connector.iceberg.table.RestCatalogClient;
+import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.erasure.KeyValue;
@@ -160,7 +161,7 @@ public final class TableErasure implements MatchingRows {
         Predicate<byte[] @Nullable []> person = person(keys(table.schema()), columns);
         TableRows reader = new TableRows(table, sink.parquet(), columns);
         String prefix = StagingDirectory.of(table, "erased-" + UUID.randomUUID()).location();
-        OverwriteFiles update = table.newOverwrite();
+        OverwriteFiles update = Workers.of(table.newOverwrite());
         long rows = 0;
         List<DataFile> written;
         try (RowCopier copier = sink.copier(table, prefix)) {

@@ -31,6 +31,9 @@ public record ConnectionFactory(
 
     static {
         DRIVER.setLevel(Level.OFF);
+        // By default, the driver's cleaner runs for 30 s after the last connection is closed, which
+        // would prevent the reuse of the slice. The value is in milliseconds.
+        System.setProperty("pgjdbc.config.cleanup.thread.ttl", "10");
     }
 
     private static final String SECONDS_TO_CONNECT = "10";
