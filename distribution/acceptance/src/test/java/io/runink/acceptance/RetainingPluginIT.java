@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -131,7 +132,7 @@ final class RetainingPluginIT {
                 .as("it is reused until it misbehaves")
                 .isEqualTo(clean);
 
-        assertThat(ReusedSlices.alive(clean.get("source"))).isFalse();
+        assertThat(ReusedSlices.alive(Objects.requireNonNull(clean.get("source")))).isFalse();
         assertThat(ReusedSlices.idle(runi, "plugins")).contains(clean.get("sink"));
         assertThat(ReusedSlices.list(runi).at("/pool/lastFinding").asText()).contains(finding);
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests when runs share processes, and that sharing changes no result. */
+@SuppressWarnings("InlineFormatString") // More readable as a file.
 final class SliceReuseIT {
 
     private static final String ON = "reuse-slices = true";
@@ -260,7 +262,7 @@ final class SliceReuseIT {
     void aFailedRunEndsItsSlicesAndAKilledIdleSliceFailsNoRun() throws Exception {
         Runi runi = workspace("failing", ON, "");
         Map<String, Long> first = run(runi);
-        Slices.kill(first.get("source"));
+        Slices.kill(Objects.requireNonNull(first.get("source")));
         Map<String, Long> second = run(runi);
         assertThat(second)
                 .containsEntry("sink", first.get("sink"))
