@@ -207,6 +207,11 @@ final class StartedSlice implements SliceProcess {
     }
 
     @Override
+    public boolean frozen() {
+        return freezer != null && freezer.frozen();
+    }
+
+    @Override
     public boolean resume() {
         if (leaf != null) {
             leaf.resetPeak();

@@ -38,7 +38,7 @@ final class ReleaseCheckIT {
             sub message { pack('QQPQPQQ', 0, 0, $_[0], 1, $_[1], length $_[1], 0) }
             my ($byte, $rights) = ('x', "\\0" x 24);
             my $vector = pack('PQ', $byte, 1);
-            syscall($recvmsg, 3, my $in = message($vector, $rights), 0);
+            syscall($recvmsg, 3, my $in = message($vector, $rights), %s);
             my $grant = unpack('x16 i', $rights);
             %s;
             POSIX::write(3, 'r', 1);
@@ -76,11 +76,15 @@ final class ReleaseCheckIT {
     }
 
     private static LaunchSpec program(IsolationLevel level, String action) {
+        return program(level, "0", action);
+    }
+
+    private static LaunchSpec program(IsolationLevel level, String flags, String action) {
         return slices.need(level)
                 .spec(
                         level,
                         List.of(),
-                        List.of("/usr/bin/perl", "-e", PROGRAM.formatted(CALLS, action)));
+                        List.of("/usr/bin/perl", "-e", PROGRAM.formatted(CALLS, flags, action)));
     }
 
     @ParameterizedTest(name = "level={0}")
@@ -139,6 +143,16 @@ final class ReleaseCheckIT {
         }
     }
 
+    @ParameterizedTest(name = "level={0}")
+    @EnumSource(names = {"FULL", "SANDBOX", "PROCESS"})
+    void aClaimThatWasOnlyPeekedAtFailsTheCheck(IsolationLevel level) throws IOException {
+        String waits = CLOSE + "; POSIX::write(3, 'r', 1); sleep 60";
+        try (SliceProcess slice = released(program(level, "MSG_PEEK", waits))) {
+            assertThat(slice.release(true).findings())
+                    .containsExactly("it has retained a file descriptor");
+        }
+    }
+
     /** The timer sends SIGCONT every second, which ends the freeze. */
     @ParameterizedTest(name = "level={0}")
     @EnumSource(names = {"FULL", "SANDBOX", "PROCESS"})
@@ -153,6 +167,7 @@ final class ReleaseCheckIT {
 
             slice.control().send(new byte[] {7}, List.of());
             assertThat(slice.control().receive()).as("it runs again").isPresent();
+            assertThat(slice.frozen()).isFalse();
 
             assertThat(slice.resume()).isFalse();
         }

@@ -114,7 +114,10 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
     @Override
     public CompletableFuture<byte[]> ask(String node, String topic, byte[] question) {
         if (topic.equals("retire-slices")) {
-            return CompletableFuture.completedFuture(otherRetired.getBytes(StandardCharsets.UTF_8));
+            return List.of("true", "false").contains(otherRetired)
+                    ? CompletableFuture.completedFuture(
+                            otherRetired.getBytes(StandardCharsets.UTF_8))
+                    : CompletableFuture.failedFuture(new IOException(otherRetired));
         }
         try {
             return CompletableFuture.completedFuture(
@@ -196,6 +199,17 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
 
         assertThat(approve().passed()).isTrue();
         assertThat(bench.retired).containsOnly("inn");
+    }
+
+    @Test
+    void aNodeThatDoesNotRetireItsSlicesLeavesTheErasureUnfinishedUnlessItIsOlder() {
+        otherRetired = "connection refused";
+        ErasureCertificate first = approve();
+        assertThat(first.state()).isEqualTo(ErasureState.UNFINISHED);
+        assertThat(first.left()).map(RemainingData::dataset).containsExactly("slices on node n2");
+
+        otherRetired = "that node has no handler for 'retire-slices'";
+        assertThat(approve().passed()).isTrue();
     }
 
     @Test

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class RunPlanner {
     private final RunCoordinator.Services services;
     private final PluginLock plugins;
     private final DagStore dags;
+    private final AtomicBoolean prepared = new AtomicBoolean();
 
     RunPlanner(RunCoordinator.Services services, Clock clock) {
         this.services = services;
@@ -88,7 +90,10 @@ final class RunPlanner {
         if (task.isPresent() && (request.task().isEmpty() || request.dryRun())) {
             throw new RuninkException(task.get().denied());
         }
-        prepare(request, uris);
+        // Only a kernel's first run waits for the Barn. Later ones find the slices of earlier ones.
+        if (!prepared.getAndSet(true)) {
+            prepare(request, uris);
+        }
         Barn store = barn.get();
         dags.keep(request.archive());
         return plan(request, uris, early == null ? herd(request, who, store) : early, store);

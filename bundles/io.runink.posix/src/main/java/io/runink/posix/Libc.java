@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Linking a handle costs a cold JVM tens of milliseconds, and slices start cold. Sharing one is
  * sound under the Linux calling conventions of x86-64 and aarch64, the only supported platforms: an
  * int is passed in the low half of a register, surplus arguments are ignored, and the variadic
- * arguments of {@code open} and {@code fcntl} are passed like any others.
+ * arguments of {@code open}, {@code fcntl} and {@code syscall} are passed like any others.
  */
 enum Libc {
     ACCEPT("accept4"),
@@ -52,6 +52,7 @@ enum Libc {
     SOCKET("socket"),
     SOCKETPAIR("socketpair"),
     SYNC_RANGE("sync_file_range"),
+    SYSCALL("syscall"),
     SPAWN("posix_spawn"),
     SPAWN_ACTIONS_INIT("posix_spawn_file_actions_init"),
     SPAWN_ACTIONS_DESTROY("posix_spawn_file_actions_destroy"),

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class JvmState {
 
     /** The runtime's own threads are already ending, but may not be scheduled on a busy machine. */
-    private static final Duration OWN_THREAD_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration OWN_THREAD_TIMEOUT = Duration.ofSeconds(1);
 
     /** A plugin's thread may never end, in which case every run is delayed by this time. */
     private static final Duration OTHER_THREAD_TIMEOUT = Duration.ofMillis(50);
@@ -111,13 +111,16 @@ final class JvmState {
     }
 
     private boolean threadsEnded() {
+        long start = System.nanoTime();
         try {
             for (Thread thread : platformThreads()) {
                 Duration timeout =
                         thread.getName().startsWith("runink-")
                                 ? OWN_THREAD_TIMEOUT
                                 : OTHER_THREAD_TIMEOUT;
-                if (!threads.contains(thread) && !pooled(thread) && !thread.join(timeout)) {
+                if (!threads.contains(thread)
+                        && !pooled(thread)
+                        && !thread.join(timeout.minusNanos(System.nanoTime() - start))) {
                     return false;
                 }
             }

@@ -103,7 +103,7 @@ public final class Freezer {
     }
 
     /** Returns whether the slice has passed the check, and has not run since. */
-    private boolean frozen() {
+    public boolean frozen() {
         try {
             return !inspected.isEmpty() && inspected.equals(ThreadState.of(directory));
         } catch (IOException e) {

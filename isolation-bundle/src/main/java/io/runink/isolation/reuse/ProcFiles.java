@@ -20,9 +20,22 @@ final class ProcFiles {
         return List.of(names);
     }
 
+    static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the value of the line {@code KEY: VALUE}; empty if there is none. */
+    static String value(String text, String key) {
+        String lines = "\n" + text + "\n";
+        int at = lines.indexOf("\n" + key + ":");
+        return at < 0
+                ? ""
+                : lines.substring(at + key.length() + 2, lines.indexOf('\n', at + 1)).strip();
+    }
+
     /** Returns the lines of a file. Only a line feed ends a line, as in the kernel's output. */
     static List<String> lines(Path file) throws IOException {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String text = text(file);
         return text.isEmpty() ? List.of() : List.of(text.split("\n"));
     }
 }

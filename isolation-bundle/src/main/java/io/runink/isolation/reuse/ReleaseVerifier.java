@@ -1,14 +1,15 @@
 package io.runink.isolation.reuse;
 
 import io.runink.isolation.cgroup.CgroupFiles;
-import io.runink.isolation.sandbox.SandboxVerifier;
+import io.runink.posix.DescriptorTables;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -39,13 +40,14 @@ final class ReleaseVerifier {
     private static final Set<String> EVENTS =
             Set.of("anon_inode:[eventpoll]", "anon_inode:[eventfd]");
 
-    /** Mappings without a file. {@code [anon_shmem:…]} is shared, and is therefore not listed. */
+    /**
+     * The names of mappings without a file. {@code [anon_shmem:…]} is shared, and is therefore not
+     * listed.
+     */
     private static final Pattern ANONYMOUS =
-            Pattern.compile("|\\[(heap|stack|vdso|vvar|vvar_vclock|vsyscall|uprobes|anon:.*)]");
+            Pattern.compile("\\[(heap|stack|vdso|vvar|vvar_vclock|vsyscall|uprobes|anon:.*)]");
 
-    /** The column of {@code maps} that contains the path. */
-    private static final int MAPPED_PATH = 5;
-
+    private static final String SOCKET = "socket:[";
     private static final Pattern BLANKS = Pattern.compile(" +");
 
     private final long pid;
@@ -92,25 +94,17 @@ final class ReleaseVerifier {
             throws IOException {
         Set<String> sockets = new HashSet<>();
         for (ThreadState thread : threads) {
-            Path task = process.resolve("task/" + thread.id());
-            Path table = task.resolve("fd");
-            List<String> numbers = ProcFiles.names(table);
-            Map<String, String> original = access.descriptors();
-            if (!numbers.containsAll(original.keySet())) {
+            long id = Long.parseLong(thread.id());
+            if (id != pid && DescriptorTables.shared(pid, id)) {
+                continue;
+            }
+            Path task = process.resolve("task/" + id);
+            List<String> numbers = ProcFiles.names(task.resolve("fd"));
+            if (!numbers.containsAll(access.descriptors().keySet())) {
                 return true;
             }
             for (String number : numbers) {
-                String target = Files.readSymbolicLink(table.resolve(number)).toString();
-                boolean permitted =
-                        original.containsKey(number)
-                                ? target.equals(original.get(number))
-                                : access.mayRead(target)
-                                        || (builtIn && EVENTS.contains(target))
-                                        || sockets.contains(target)
-                                        || (sockets.isEmpty()
-                                                && inert(task, number, target)
-                                                && sockets.add(target));
-                if (!permitted) {
+                if (!permitted(task, number, builtIn, sockets)) {
                     return true;
                 }
             }
@@ -119,18 +113,54 @@ final class ReleaseVerifier {
     }
 
     /**
-     * Returns whether a descriptor can be the socket that the JDK keeps open to interrupt blocked
-     * calls: half of a stream pair that was created in the slice's network namespace, and so is not
-     * a grant, with no descriptors in its queue.
+     * Returns whether a descriptor gives no access that a claim has granted.
+     *
+     * @param sockets the additional sockets so far, of which one is permitted
      */
-    private boolean inert(Path task, String number, String target) throws IOException {
-        if (!target.startsWith("socket:[")
-                || !ProcFiles.lines(task.resolve("fdinfo/" + number)).contains("scm_fds: 0")) {
+    private boolean permitted(Path task, String number, boolean builtIn, Set<String> sockets)
+            throws IOException {
+        Path link = task.resolve("fd/" + number);
+        String target = Files.readSymbolicLink(link).toString();
+        String original = access.descriptors().get(number);
+        if (original != null && !original.equals(target)) {
             return false;
         }
+        if (target.startsWith(SOCKET)) {
+            // A claim that was read with MSG_PEEK is still in the queue, with its descriptors.
+            return queueIsEmpty(task, number)
+                    && (original != null
+                            || (inert(target)
+                                    && (sockets.isEmpty()
+                                            ? sockets.add(target)
+                                            : sockets.contains(target))));
+        }
+        // The permissions of the link show how the descriptor was opened.
+        return original != null
+                || (builtIn && EVENTS.contains(target))
+                || (access.mayRead(target)
+                        && !Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
+                                .contains(PosixFilePermission.OWNER_WRITE));
+    }
+
+    /** Returns whether a Unix socket has no descriptors waiting to be received. */
+    private boolean queueIsEmpty(Path task, String number) throws IOException {
+        String queued =
+                ProcFiles.value(ProcFiles.text(task.resolve("fdinfo/" + number)), "scm_fds");
+        if (queued.isEmpty() && access.descriptors().containsKey(number)) {
+            throw new IOException("Linux 5.6 or later is required");
+        }
+        return queued.equals("0");
+    }
+
+    /**
+     * Returns whether a descriptor can be the socket that the JDK keeps open to interrupt blocked
+     * calls: half of a stream pair in the slice's network namespace. In a sandbox, no granted
+     * socket belongs to that namespace. Without one, the agent has closed the other end of those.
+     */
+    private boolean inert(String target) throws IOException {
         // The last columns are the type (stream), the state (connected) and the inode.
         List<String> pair =
-                List.of("0001", "03", target.substring("socket:[".length(), target.length() - 1));
+                List.of("0001", "03", target.substring(SOCKET.length(), target.length() - 1));
         return ProcFiles.lines(process.resolve("net/unix")).stream()
                 .map(line -> List.of(BLANKS.split(line)))
                 .anyMatch(it -> it.size() == 7 && it.subList(4, 7).equals(pair));
@@ -140,11 +170,15 @@ final class ReleaseVerifier {
     private boolean retainsMapping(boolean builtIn) throws IOException {
         List<String> mappings = ProcFiles.lines(process.resolve("maps"));
         for (String line : mappings) {
-            String[] columns = BLANKS.split(line, MAPPED_PATH + 1);
-            String path = columns.length > MAPPED_PATH ? columns[MAPPED_PATH] : "";
+            // The columns are the range, permissions, offset, device, inode and name.
+            String[] columns = line.split(" ", 6);
+            String path = columns.length == 6 ? columns[5].strip() : "";
             // A private mapping of a deleted file gives no more access than anonymous memory.
             boolean library = builtIn && columns[1].endsWith("p") && path.endsWith(".so (deleted)");
-            if (!ANONYMOUS.matcher(path).matches() && !access.mayRead(path) && !library) {
+            if (!(path.isEmpty()
+                    || library
+                    || access.mayRead(path)
+                    || ANONYMOUS.matcher(path).matches())) {
                 return true;
             }
         }
@@ -187,7 +221,7 @@ final class ReleaseVerifier {
 
     /** Returns the resident memory of the slice that the kernel cannot reclaim. */
     long retainedBytes() throws IOException {
-        String size = SandboxVerifier.value(ProcFiles.lines(process.resolve("status")), "RssAnon");
+        String size = ProcFiles.value(ProcFiles.text(process.resolve("status")), "RssAnon");
         if (!size.endsWith(" kB")) {
             throw new IOException("the kernel does not report anonymous memory");
         }

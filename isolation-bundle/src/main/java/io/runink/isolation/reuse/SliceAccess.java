@@ -30,7 +30,6 @@ public record SliceAccess(
             List.of(
                     "/usr/lib",
                     "/usr/lib64",
-                    "/usr/local/lib",
                     "/lib",
                     "/lib64",
                     "/usr/bin",

@@ -1,8 +1,7 @@
 package io.runink.isolation.reuse;
 
-import io.runink.isolation.cgroup.CgroupFiles;
-import io.runink.isolation.sandbox.SandboxVerifier;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +21,26 @@ record ThreadState(String id, String name, boolean stopped, String switches) {
     static List<ThreadState> of(Path process) throws IOException {
         List<ThreadState> threads = new ArrayList<>();
         for (String id : ProcFiles.names(process.resolve("task"))) {
-            List<String> status = CgroupFiles.lines(process.resolve("task/" + id + "/status"));
+            String status = status(process.resolve("task/" + id + "/status"));
             threads.add(
                     new ThreadState(
                             id,
-                            SandboxVerifier.value(status, "Name"),
-                            SandboxVerifier.value(status, "State").startsWith("T"),
-                            SandboxVerifier.value(status, "voluntary_ctxt_switches")
+                            ProcFiles.value(status, "Name"),
+                            ProcFiles.value(status, "State").startsWith("T"),
+                            ProcFiles.value(status, "voluntary_ctxt_switches")
                                     + " "
-                                    + SandboxVerifier.value(status, "nonvoluntary_ctxt_switches")));
+                                    + ProcFiles.value(status, "nonvoluntary_ctxt_switches")));
         }
         return threads;
+    }
+
+    private static String status(Path file) throws IOException {
+        try {
+            return ProcFiles.text(file);
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

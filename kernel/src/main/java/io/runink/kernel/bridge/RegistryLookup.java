@@ -23,6 +23,16 @@ record RegistryLookup(BundleContext context) implements ServiceLookup {
 
     @Override
     public <T> Optional<T> await(Class<T> type, Duration timeout) {
+        return find(type).or(() -> awaitRegistration(type, timeout));
+    }
+
+    private <T> Optional<T> find(Class<T> type) {
+        ServiceReference<T> reference = context.getServiceReference(type);
+        // Null if its component failed to activate; another one may still be registered.
+        return Optional.ofNullable(reference == null ? null : context.getService(reference));
+    }
+
+    private <T> Optional<T> awaitRegistration(Class<T> type, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Semaphore registered = new Semaphore(0);
         ServiceListener listener =
@@ -37,11 +47,9 @@ record RegistryLookup(BundleContext context) implements ServiceLookup {
         context.addServiceListener(listener);
         try {
             do {
-                ServiceReference<T> reference = context.getServiceReference(type);
-                // Null if its component failed to activate; another one may still be registered.
-                T service = reference == null ? null : context.getService(reference);
-                if (service != null) {
-                    return Optional.of(service);
+                Optional<T> service = find(type);
+                if (service.isPresent()) {
+                    return service;
                 }
             } while (registered.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {

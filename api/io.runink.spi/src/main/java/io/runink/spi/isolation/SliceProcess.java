@@ -71,6 +71,11 @@ public interface SliceProcess extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether the slice has not run since its {@linkplain #release release}. */
+    default boolean frozen() {
+        return false;
+    }
+
     /** Kills the process and all its descendants with SIGKILL. Idempotent. */
     void kill();
 

@@ -33,6 +33,11 @@ public final class RunEventPublisher {
         this.listeners = listeners;
     }
 
+    /** Returns a publisher for one run, which does not open its DAG again. */
+    public RunEventPublisher of(DagArchive archive) {
+        return new RunEventPublisher(_ -> archive, listeners, replica);
+    }
+
     public void started(Assignment assignment) {
         tell(
                 assignment,

@@ -134,14 +134,13 @@ public final class RemoteRunSupervisor implements Runnable {
                         wires,
                         events,
                         context.home());
-        boolean succeeded = false;
+
         try (Grants grants = processes.grants(context.home())) {
             processes.start(grants);
             new WorkPhase(assignment.run(), processes, events).await(grants, 0);
             if (!processes.failed()) {
                 processes.tell(new SliceMessage.Leave());
                 processes.leave();
-                succeeded = !processes.failed();
             }
             return new RemoteSlices.Outcome(processes.slices(), processes.causes());
         } catch (InterruptedException e) {
@@ -150,7 +149,7 @@ public final class RemoteRunSupervisor implements Runnable {
             wires.close();
             throw e;
         } finally {
-            processes.close(succeeded);
+            processes.close(false);
         }
     }
 }

@@ -174,7 +174,7 @@ public final class RunSupervisor implements Runnable {
         LOG.info("run started");
         clean();
         if (!task.resumed()) {
-            context.events().started(assignment);
+            context.events().of(archive).started(assignment);
         }
         Optional<List<Problem>> alone = task.withoutSlices(warnings);
         RunReport report =
@@ -312,7 +312,7 @@ public final class RunSupervisor implements Runnable {
         // Notify listeners first, as for finished runs: once the Barn records the hold, the waiting
         // command may stop this process.
         LOG.info("run held");
-        context.events().held(assignment, report);
+        context.events().of(archive).held(assignment, report);
         return commit.hold(
                 commit.publications(processes.slices()),
                 report,
@@ -358,7 +358,7 @@ public final class RunSupervisor implements Runnable {
             context.undo().endLocally(assignment);
         }
         LOG.info("run {}", report.status());
-        context.events().ended(assignment, report);
+        context.events().of(archive).ended(assignment, report);
         try {
             if (commit.committed() && !completed) {
                 commit.abandon();

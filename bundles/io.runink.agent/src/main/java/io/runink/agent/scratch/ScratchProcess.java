@@ -24,13 +24,15 @@ public final class ScratchProcess implements SliceProcess {
     /** A disk that writes 1 GB/s can exceed the limit by 250 MB in this time. */
     private static final long MEASURE_MILLIS = 250;
 
+    /** A process may write nothing without a claim. */
+    private static final Limit NOTHING = new Limit(0, () -> {});
+
     private final SliceProcess process;
     private final ScratchDirectory directory;
     private final String inside;
     private final Object removal = new Object();
 
-    /** A process may write nothing before its claim. */
-    private volatile Limit limit = new Limit(0, () -> {});
+    private volatile Limit limit = NOTHING;
 
     private record Limit(long bytes, Runnable exceeded) {}
 
@@ -143,8 +145,16 @@ public final class ScratchProcess implements SliceProcess {
 
     @Override
     public ReleaseCheck release(boolean builtIn) {
-        limit = new Limit(0, () -> {});
-        return process.release(builtIn);
+        ReleaseCheck check = process.release(builtIn);
+        if (check.passed()) {
+            limit = NOTHING;
+        }
+        return check;
+    }
+
+    @Override
+    public boolean frozen() {
+        return process.frozen();
     }
 
     @Override

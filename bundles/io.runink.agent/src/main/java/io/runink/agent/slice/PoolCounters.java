@@ -24,11 +24,6 @@ final class PoolCounters {
         }
     }
 
-    /** Returns whether the pool has served any claim. */
-    boolean claimed() {
-        return reused + warm + cold > 0;
-    }
-
     void fallback() {
         fallbacks++;
     }

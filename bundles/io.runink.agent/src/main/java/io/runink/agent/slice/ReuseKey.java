@@ -125,10 +125,6 @@ record ReuseKey(
         };
     }
 
-    String herd() {
-        return owner.herd().name();
-    }
-
     /** Returns whether the slice runs only Runink's own code. */
     boolean builtIn() {
         return code.isEmpty();

@@ -166,6 +166,8 @@ public final class RunningSlice implements AutoCloseable {
         }
         // A frozen slice has nothing to say.
         slice.listen(_ -> false);
+        // The work is done, even if the slice is killed during the check.
+        check = ReleaseCheck.failed("it was killed during the check");
         ReleaseCheck found = process.release(key.get().builtIn());
         if (!message.quiescent()) {
             List<String> findings = new ArrayList<>(found.findings());

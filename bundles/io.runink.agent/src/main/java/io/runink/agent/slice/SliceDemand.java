@@ -29,15 +29,18 @@ public final class SliceDemand {
     public static SliceDemand of(
             Assignment assignment, RunRecord record, Dag dag, BarnImage image, Barn barn) {
         Herd herd = image.herds().get(record.herd());
+
+        // Only the coordinator knows whether the run succeeds.
+        boolean guest = !assignment.agent().equals(barn.node());
         // An older node could neither store the report nor retire slices for an erasure.
-        if (herd == null || !herd.reusesSlices() || !barn.upgraded()) {
+        if (herd == null || !herd.reusesSlices() || guest || !barn.upgraded()) {
             return new SliceDemand(assignment, dag, null, true);
         }
         return new SliceDemand(
                 assignment,
                 dag.at(assignment.uris()),
                 ReuseKey.Owner.of(herd, record, assignment).orElse(null),
-                false);
+                true);
     }
 
     /** Returns the demand of a slice that only commits or aborts earlier work. */
@@ -49,7 +52,7 @@ public final class SliceDemand {
         return assignment;
     }
 
-    /** Returns whether the pool should start replacements for the slices of this run. */
+    /** Returns whether the pool should start replacements for slices that have no key. */
     boolean spares() {
         return spares;
     }

@@ -7,7 +7,6 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.Resources;
 import io.runink.api.plan.SlicePlan;
-import io.runink.api.plugin.Pin;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import io.runink.spi.isolation.LaunchSpec;
@@ -29,7 +28,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts slice processes, which have no data of any herd before their claim. */
@@ -145,15 +143,9 @@ public final class SliceLauncher {
                 slice.engine() != null);
     }
 
-    /** Returns whether each jar of a shape is still installed, or a scenario is pinned to it. */
-    boolean current(Shape shape) {
-        Set<String> builds =
-                Stream.concat(
-                                plugins.installed().stream(),
-                                plugins.pins().stream().map(Pin::plugin))
-                        .map(Plugin::sha256)
-                        .collect(Collectors.toSet());
-        return shape.jars().stream().allMatch(it -> builds.contains(it.sha256()));
+    /** Returns the digests of the installed plugin builds. */
+    Set<String> installed() {
+        return plugins.installed().stream().map(Plugin::sha256).collect(Collectors.toSet());
     }
 
     /** Returns a name that is unique on this machine. */

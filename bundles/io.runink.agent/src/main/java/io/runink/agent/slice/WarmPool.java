@@ -53,6 +53,9 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     /** A warm-up takes seconds, but much longer at the low priority of an idle slice. */
     private static final long WARM_SECONDS_MAX = 300;
 
+    /** How often idle slices are checked for having woken themselves up. */
+    private static final Duration INSPECTION = Duration.ofMinutes(1);
+
     /** How long closing and retiring wait for slices that are starting or working. */
     private static final Duration CLOSING_MAX = Duration.ofSeconds(10);
 
@@ -68,6 +71,8 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     private final Thread maintenance =
             Thread.ofPlatform().daemon().name("slice-pool").unstarted(this::maintain);
     private final PoolCounters counters = new PoolCounters();
+    private Set<String> installed = Set.of();
+    private Instant inspected = Instant.EPOCH;
     private boolean closed;
 
     /** Creates a pool. Until it is {@linkplain #start started}, it terminates no unused slice. */
@@ -85,9 +90,8 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     @Override
     public synchronized void prepare(
             List<SlicePlan> slices, IsolationLevel isolation, long inputBytes) {
-        // Only a kernel's first run waits for the Barn. An in-process slice starts instantly, and
-        // cannot be stopped while unclaimed.
-        if (closed || isolation == IsolationLevel.NONE || !all.isEmpty() || counters.claimed()) {
+        // An in-process slice starts instantly, and cannot be stopped while unclaimed.
+        if (closed || isolation == IsolationLevel.NONE || !all.isEmpty()) {
             return;
         }
         for (SlicePlan slice : slices) {
@@ -122,18 +126,21 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             // Engine slices are not pooled, because they have nothing to warm up.
             if (plan.engine() == null) {
                 counters.claim(found);
+            }
+            if (plan.engine() == null && key.isEmpty()) {
                 taken.merge(kind, 1, Integer::sum);
             }
             if (found.filter(PooledSlice::parked).isEmpty()) {
                 missed.add(kind);
             }
             PooledSlice slice = found.orElseGet(() -> launch(shape, herd));
-            // A slice for large inputs retains its own key when it serves a small one.
-            given.add(
-                    slice.claimed(
-                            herd, run.run(), plan.name(), slice.key().or(() -> key).orElse(null)));
+            // A slice for large inputs retains its own key when it serves a small one. An
+            // interrupted
+            // warm-up leaves threads behind.
+            ReuseKey next = slice.warming() ? null : slice.key().or(() -> key).orElse(null);
+            given.add(slice.claimed(herd, run.run(), plan.name(), next));
         }
-        if (keeps && demand.spares() && inputBytes >= 0) {
+        if (keeps && demand.spares() && inputBytes >= 0 && !taken.isEmpty()) {
             spares.used(taken, missed, System.nanoTime());
             notifyAll();
         }
@@ -169,6 +176,11 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
                 String finding = String.join("; ", check.findings());
                 LOG.info("slice '{}' is not reused: {}", slice.name(), finding);
                 counters.failedCheck(finding);
+                // Its replacement will probably fail too, so start that in advance.
+                spares.used(
+                        Map.of(new Kind(slice.herd(), slice.shape()), 1),
+                        Set.of(),
+                        System.nanoTime());
             }
             if (closed || key.isEmpty() || !check.passed() || slice.ended()) {
                 surplus.add(slice);
@@ -208,31 +220,33 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     public synchronized void follow(BarnRecord change) {
         switch (change) {
             case BarnRecord.HerdPut it -> {
-                terminate(retired(it.herd().name()::equals));
+                terminate(retired(it.herd().name()));
                 if (it.herd().reusesSlices()) {
                     terminate(spares.forget(it.herd().name()));
                 }
             }
-            case BarnRecord.SecretPut it -> terminate(retired(it.herd()::equals));
-            case BarnRecord.SecretRemoved it -> terminate(retired(it.herd()::equals));
+            case BarnRecord.SecretPut it -> terminate(retired(it.herd()));
+            case BarnRecord.SecretRemoved it -> terminate(retired(it.herd()));
             case BarnRecord.PolicyPut _, BarnRecord.Compacted _ -> terminate(retired(_ -> true));
             default -> {}
         }
     }
 
-    /** Prevents the reuse of herds' slices, and removes the idle ones. */
-    private List<PooledSlice> retired(Predicate<String> herd) {
-        all.stream()
-                .filter(it -> it.claims() > 0 && herd.test(it.herd()))
-                .forEach(PooledSlice::retire);
-        return idle.remove(it -> herd.test(it.key().herd()));
+    private List<PooledSlice> retired(String herd) {
+        return retired(it -> it.herd().equals(herd));
+    }
+
+    /** Prevents the reuse of slices, and removes the idle ones. */
+    private List<PooledSlice> retired(Predicate<PooledSlice> which) {
+        all.stream().filter(it -> it.claims() > 0).filter(which).forEach(PooledSlice::retire);
+        return idle.remove(it -> which.test(it.slice()));
     }
 
     @Override
     public boolean retire(String herd) {
         CompletableFuture<?>[] exits;
         synchronized (this) {
-            terminate(retired(herd::equals));
+            terminate(retired(herd));
             // This includes slices that are already being terminated. One that works on its first
             // claim contains nothing from an earlier run.
             exits =
@@ -281,20 +295,38 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
         RefillTiming timing = new RefillTiming(PROCESSORS, System.nanoTime());
         try {
             while (!closed) {
-                PressureStall pressure = memory.pressure().get();
-                boolean soon = maintainSpares(timing, pressure);
-                Instant now = clock.instant();
-                terminate(
-                        idle.remove(it ->
-                                it.expired(now)
-                                        || pressure.memory() >= PoolPolicy.PRESSURE_MAX
-                                        || !starter.current(it.key().shape())));
-                terminate(evicted());
+                boolean soon = false;
+                try {
+                    PressureStall pressure = memory.pressure().get();
+                    maintainIdle(pressure);
+                    soon = maintainSpares(timing, pressure);
+                } catch (RuntimeException e) {
+                    // The loop enforces the time limits of idle slices, so it must continue.
+                    LOG.warn("the maintenance of idle slices failed, and is repeated", e);
+                }
                 wait(soon ? WAITING_MILLIS : MAINTENANCE_MILLIS);
             }
         } catch (InterruptedException e) {
             // The pool was closed.
         }
+    }
+
+    private void maintainIdle(PressureStall pressure) {
+        Instant now = clock.instant();
+        terminate(
+                idle.remove(it -> it.expired(now) || pressure.memory() >= PoolPolicy.PRESSURE_MAX));
+        terminate(evicted());
+        if (now.isAfter(inspected.plus(INSPECTION))) {
+            inspected = now;
+            terminate(idle.remove(it -> !it.slice().process().join().frozen()));
+        }
+        Set<String> removed = new HashSet<>(installed);
+        installed = starter.installed();
+        removed.removeAll(installed);
+        terminate(
+                retired(it ->
+                        it.shape().jars().stream()
+                                .anyMatch(jar -> removed.contains(jar.sha256()))));
     }
 
     /** Starts, warms up and terminates spare slices. Returns whether more may be due shortly. */

@@ -223,7 +223,7 @@ final class ReuseKeyTest {
         Plan plan = new Plan("d", "h", IsolationLevel.FULL, List.of(plan("source")), List.of());
         Dag dag = dag(new Node.Source("n", "csv://f", "C", true), Authority.NONE);
         return SliceDemand.of(
-                        new Assignment("r", "local", plan, 1),
+                        new Assignment("r", clustered ? "n1" : "local", plan, 1),
                         run,
                         dag,
                         image,

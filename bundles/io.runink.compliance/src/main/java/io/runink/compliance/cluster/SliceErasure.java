@@ -1,7 +1,6 @@
 package io.runink.compliance.cluster;
 
 import io.runink.api.barn.Barn;
-import io.runink.api.herd.Herd;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.run.SlicePool;
@@ -35,7 +34,7 @@ public final class SliceErasure implements NodeResponder {
     }
 
     /**
-     * Retires the slices, and returns the nodes that may have some and did not respond.
+     * Retires the slices, and returns the nodes that did not respond.
      *
      * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
      */
@@ -53,16 +52,28 @@ public final class SliceErasure implements NodeResponder {
                         link.ask(node, TOPIC, herd.getBytes(StandardCharsets.UTF_8))
                                 .get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
                 requireRetired(Json.read(response, Boolean.class), herd);
-            } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
+            } catch (ExecutionException e) {
+                if (!older(e)) {
+                    silent.add(node);
+                }
+            } catch (TimeoutException | IllegalArgumentException e) {
                 silent.add(node);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 silent.add(node);
             }
         }
-        // An older node does not know the request, but then no node reuses slices.
-        Herd defined = barn.image().herds().get(herd);
-        return defined != null && defined.reusesSlices() && barn.upgraded() ? silent : List.of();
+        return silent;
+    }
+
+    /**
+     * Returns whether a node has responded that it does not know the request, and so reuses no
+     * slices.
+     */
+    private static boolean older(ExecutionException failure) {
+        String reason = String.valueOf(failure.getMessage());
+        return reason.contains("has no handler for '" + TOPIC + "'")
+                || reason.contains("does not support requests from other nodes");
     }
 
     private static void requireRetired(boolean retired, String herd) {
