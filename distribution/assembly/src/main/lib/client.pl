@@ -6,7 +6,6 @@
 #   perl client.pl ROOT SOCKET [ARGUMENT...]
 use strict;
 use warnings;
-use Socket qw(AF_UNIX SOCK_STREAM pack_sockaddr_un);
 
 my ($root, $socket, @arguments) = @ARGV;
 
@@ -15,6 +14,9 @@ my $magic = 0x524E4B01;
 
 # The longest name of a socket on Linux: a deeper home needs a way round.
 my $path_max = 107;
+
+# The values on Linux for x86-64 and aarch64. Loading the Socket module would take 8 ms.
+my ($af_unix, $sock_stream) = (1, 1);
 
 # How long somebody may think about whether a run shall stop.
 my $answer_seconds_max = 20;
@@ -53,8 +55,8 @@ my $request  = join q{},
 
 my $kernel;
 length $socket <= $path_max
-    and socket($kernel, AF_UNIX, SOCK_STREAM, 0)
-    and connect($kernel, pack_sockaddr_un($socket))
+    and socket($kernel, $af_unix, $sock_stream, 0)
+    and connect($kernel, pack 'S Z108', $af_unix, $socket)
     or java('again');
 
 sub tell_kernel {
