@@ -54,7 +54,9 @@ class Workspace:
 
     def command(self, *words: str) -> Any:
         command = [str(self.runi), *words, "--json"]
-        done = subprocess.run(command, cwd=self.directory, text=True, capture_output=True)
+        done = subprocess.run(
+            command, cwd=self.directory, text=True, capture_output=True, check=False
+        )
         if done.returncode != 0:
             raise SystemExit(f"{' '.join(command)} failed:\n{done.stdout}{done.stderr}")
         return json.loads(done.stdout)
@@ -133,7 +135,9 @@ def soak(workspace: Workspace, count: int) -> None:
         # Samples are taken one run early, because a slice retires with its 1,000th claim.
         for done in range(step - 1, count, step):
             cost = workspace.runs(min(step, done))
-            slices = sorted(workspace.command("slices", "list")["slices"], key=lambda it: it["slice"])
+            slices = sorted(
+                workspace.command("slices", "list")["slices"], key=lambda it: it["slice"]
+            )
             each = "; ".join(f"{it['slice']} {usage(it['pid'])}" for it in slices)
             print(f"| {done} | {cost.elapsed:.3f} | {usage(server)} | {each} |", flush=True)
         print(workspace.command("slices", "list")["pool"])

@@ -32,7 +32,8 @@ public final class NodeSettings {
         @AttributeDefinition(
                 name = "idle-slices-mib",
                 description =
-                        "Memory in MiB for slices that wait for a run; 0 keeps none, and -1 means an eighth of the available memory, up to 1024",
+                        "Memory in MiB for slices that wait for a run; 0 keeps none,"
+                                + " and -1 means an eighth of the available memory, up to 1024",
                 min = "-1",
                 max = "1048576")
         int idle$_$slices$_$mib() default -1;

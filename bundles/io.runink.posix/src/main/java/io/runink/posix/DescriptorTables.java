@@ -9,7 +9,7 @@ public final class DescriptorTables {
 
     private DescriptorTables() {}
 
-    /** Returns whether two threads share one table; false if the kernel does not answer. */
+    /** Returns whether two threads share one table; false if the call fails. */
     public static boolean shared(long thread, long other) {
         int call = Libc.Platform.isArm() ? KCMP_ARM : KCMP_X86;
         return Libc.SYSCALL.callLong(call, thread, other, KCMP_FILES) == 0;

@@ -150,11 +150,11 @@ final class JvmState {
         while (root.getParent() != null) {
             root = root.getParent();
         }
-        // Threads that do not fit are omitted silently, so the array must have room left.
-        for (int room = 64; ; room *= 2) {
-            Thread[] found = new Thread[room];
+        // Threads that do not fit are omitted silently, so the array must be larger than needed.
+        for (int size = 64; ; size *= 2) {
+            Thread[] found = new Thread[size];
             int count = root.enumerate(found);
-            if (count < room) {
+            if (count < size) {
                 return Arrays.asList(found).subList(0, count);
             }
         }

@@ -79,7 +79,9 @@ public record ReuseProbe(Machine machine, Function<LaunchSpec, SliceProcess> sta
                 NAME,
                 false,
                 "every run starts new slices, because " + reason,
-                "let the server send signals to its slices and read their directories in /proc; as root in a"
-                        + " container, this requires the capabilities KILL, SYS_PTRACE and DAC_OVERRIDE");
+                "let the server send signals to its slices and read their directories"
+                        + " in /proc; as root in a"
+                        + " container, this requires the capabilities KILL, SYS_PTRACE"
+                        + " and DAC_OVERRIDE");
     }
 }

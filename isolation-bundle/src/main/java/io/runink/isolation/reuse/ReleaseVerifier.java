@@ -29,8 +29,10 @@ final class ReleaseVerifier {
     /** The threads of HotSpot 25 and of the JDK's pools. Linux truncates names to 15 bytes. */
     private static final Pattern JVM_THREADS =
             Pattern.compile(
-                    "java|VM Thread|VM Periodic Tas|Reference Handl|Finalizer|Signal Dispatch|Service Thread|Monitor Deflati"
-                            + "|Notification Th|C[12] CompilerThre|Native Heap Tri|Common-Cleaner|ForkJoinPool\\.co|process reaper");
+                    "java|VM Thread|VM Periodic Tas|Reference Handl|Finalizer|Signal"
+                            + " Dispatch|Service Thread|Monitor Deflati"
+                            + "|Notification Th|C[12] CompilerThre|Native Heap Tri"
+                            + "|Common-Cleaner|ForkJoinPool\\.co|process reaper");
 
     /** The threads that the JDK starts to schedule virtual threads. */
     private static final Pattern SCHEDULER_THREADS =
@@ -89,7 +91,7 @@ final class ReleaseVerifier {
         return findings;
     }
 
-    /** Checks every thread, because a thread can have a descriptor table of its own. */
+    /** Checks every thread, because a thread can have a separate descriptor table. */
     private boolean retainsDescriptor(List<ThreadState> threads, boolean builtIn)
             throws IOException {
         Set<String> sockets = new HashSet<>();

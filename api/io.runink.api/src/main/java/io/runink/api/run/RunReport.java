@@ -97,51 +97,28 @@ public record RunReport(
 
     /** Returns a copy without rule timings, which account for a third of its size. */
     public RunReport withoutRuleTimes() {
-        return new RunReport(
-                run, herd, status, dag, isolation, rows, steps, outputs, dlq, millis, problems,
-                rules, warnings, stages, List.of(), inputs, balance);
+        return with(dlq, List.of(), inputs, balance);
     }
 
     /** Returns a copy without the components that nodes of the first release do not store. */
     public RunReport asFirstRelease() {
-        return new RunReport(
-                run,
-                herd,
-                status,
-                dag,
-                isolation,
-                rows,
-                steps,
-                outputs,
-                dlq == null ? null : new DlqFigures(dlq.uri(), dlq.rows(), dlq.byRule()),
-                millis,
-                problems,
-                rules,
-                warnings,
-                stages,
-                ruleTimes);
+        DlqFigures plain = dlq == null ? null : new DlqFigures(dlq.uri(), dlq.rows(), dlq.byRule());
+        return with(plain, ruleTimes, List.of(), null);
     }
 
     /** Returns a copy with the given inputs and control totals. */
     public RunReport proving(List<Input> sources, @Nullable RowBalance rowsBalance) {
+        return with(dlq, ruleTimes, sources, rowsBalance);
+    }
+
+    private RunReport with(
+            @Nullable DlqFigures rejected,
+            List<RuleTime> times,
+            List<Input> sources,
+            @Nullable RowBalance totals) {
         return new RunReport(
-                run,
-                herd,
-                status,
-                dag,
-                isolation,
-                rows,
-                steps,
-                outputs,
-                dlq,
-                millis,
-                problems,
-                rules,
-                warnings,
-                stages,
-                ruleTimes,
-                sources,
-                rowsBalance);
+                run, herd, status, dag, isolation, rows, steps, outputs, rejected, millis, problems,
+                rules, warnings, stages, times, sources, totals);
     }
 
     /** Creates a report without inputs or control totals. */

@@ -28,7 +28,7 @@ final class SecretDigests {
                 String::concat);
     }
 
-    /** Returns a text that is equal for two slices only if their secrets are. */
+    /** Returns a string that is equal for two slices only if their secrets are. */
     String of(String slice) {
         return bySlice.getOrDefault(slice, "");
     }

@@ -27,7 +27,7 @@ final class Claims {
     }
 
     /**
-     * What a slice is to do.
+     * The work that a claim assigns.
      *
      * @param bookmarks the bookmark of each source
      * @param tasks the sink tasks to execute instead of processing rows

@@ -56,7 +56,7 @@ public record ScratchDirectory(Path path) {
         return createIn(parent(home));
     }
 
-    /** Creates the temporary directory of a slice that has no file system of its own. */
+    /** Creates the temporary directory of a slice that shares the host's file system. */
     public static ScratchDirectory temporary(Path home) {
         return createIn(temporaryParent(home));
     }

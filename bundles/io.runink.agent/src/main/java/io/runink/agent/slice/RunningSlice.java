@@ -51,7 +51,7 @@ public final class RunningSlice implements AutoCloseable {
     /** Completes when the process has exited, or has been frozen for another claim. */
     private final CompletableFuture<SliceExit> exit = new CompletableFuture<>();
 
-    /** Whether the outcome of the run has been sent, after which the slice is told nothing. */
+    /** Whether the outcome of the run has been sent, after which no further message is sent. */
     private volatile boolean decided;
 
     /** The release check; null unless the slice has finished a reusable claim. */
@@ -164,7 +164,7 @@ public final class RunningSlice implements AutoCloseable {
         if (key.isEmpty() || !decided) {
             return false;
         }
-        // A frozen slice has nothing to say.
+        // A frozen slice must send no further message.
         slice.listen(_ -> false);
         // The work is done, even if the slice is killed during the check.
         check = ReleaseCheck.failed("it was killed during the check");

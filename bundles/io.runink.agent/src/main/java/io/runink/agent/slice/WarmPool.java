@@ -23,9 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -62,12 +59,10 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     private final SliceLauncher starter;
     private final Clock clock;
     private final PoolMemory memory;
-    private final ExecutorService launches =
-            Executors.newThreadPerTaskExecutor(
-                    Thread.ofPlatform().daemon().name("slice-start-", 0).factory());
+    private final LiveProcesses processes;
     private final SpareSlices spares = new SpareSlices();
     private final IdleSlices<PooledSlice> idle = new IdleSlices<>();
-    private final Set<PooledSlice> all = ConcurrentHashMap.newKeySet();
+
     private final Thread maintenance =
             Thread.ofPlatform().daemon().name("slice-pool").unstarted(this::maintain);
     private final PoolCounters counters = new PoolCounters();
@@ -80,6 +75,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
         this.starter = starter;
         this.clock = clock;
         this.memory = memory;
+        this.processes = new LiveProcesses(starter, clock, this::discard);
     }
 
     /** Starts the maintenance, for a kernel that serves more than one command. */
@@ -91,13 +87,15 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     public synchronized void prepare(
             List<SlicePlan> slices, IsolationLevel isolation, long inputBytes) {
         // An in-process slice starts instantly, and cannot be stopped while unclaimed.
-        if (closed || isolation == IsolationLevel.NONE || !all.isEmpty()) {
+        if (closed
+                || isolation == IsolationLevel.NONE
+                || processes.stream().findAny().isPresent()) {
             return;
         }
         for (SlicePlan slice : slices) {
             SliceLauncher.Shape shape =
                     starter.shape(slice, isolation, SliceJvm.Pace.of(slice, inputBytes), List.of());
-            spares.add(new Kind("", shape), launch(shape, ""));
+            spares.add(new Kind("", shape), processes.launch(shape, ""));
         }
     }
 
@@ -133,7 +131,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             if (found.filter(PooledSlice::parked).isEmpty()) {
                 missed.add(kind);
             }
-            PooledSlice slice = found.orElseGet(() -> launch(shape, herd));
+            PooledSlice slice = found.orElseGet(() -> processes.launch(shape, herd));
             // A slice for large inputs retains its own key when it serves a small one. An
             // interrupted
             // warm-up leaves threads behind.
@@ -144,16 +142,16 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             spares.used(taken, missed, System.nanoTime());
             notifyAll();
         }
-        terminate(evicted());
+        processes.terminate(evicted());
         return given;
     }
 
     /** Takes an idle slice and lets it continue. One that has died or woken up is skipped. */
     private Optional<PooledSlice> resumed(ReuseKey key) {
-        terminate(idle.remove(it -> key.supersedes(it.key())));
+        processes.terminate(idle.remove(it -> key.supersedes(it.key())));
         Optional<PooledSlice> found = idle.take(key, clock.instant());
         while (found.isPresent() && !found.get().process().join().resume()) {
-            terminate(List.of(found.get()));
+            processes.terminate(List.of(found.get()));
             found = idle.take(key, clock.instant());
         }
         return found;
@@ -163,7 +161,8 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     public synchronized PooledSlice replace(
             PooledSlice broken, SlicePlan slice, String herd, String run) {
         counters.fallback();
-        return launch(broken.shape(), herd)
+        return processes
+                .launch(broken.shape(), herd)
                 .claimed(herd, run, slice.name(), broken.key().orElse(null));
     }
 
@@ -208,7 +207,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             return List.of();
         }
         long assigned =
-                all.stream()
+                processes.stream()
                         .filter(PooledSlice::working)
                         .mapToLong(it -> it.shape().resources().memoryBytes())
                         .sum();
@@ -220,14 +219,15 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     public synchronized void follow(BarnRecord change) {
         switch (change) {
             case BarnRecord.HerdPut it -> {
-                terminate(retired(it.herd().name()));
+                processes.terminate(retired(it.herd().name()));
                 if (it.herd().reusesSlices()) {
-                    terminate(spares.forget(it.herd().name()));
+                    processes.terminate(spares.forget(it.herd().name()));
                 }
             }
-            case BarnRecord.SecretPut it -> terminate(retired(it.herd()));
-            case BarnRecord.SecretRemoved it -> terminate(retired(it.herd()));
-            case BarnRecord.PolicyPut _, BarnRecord.Compacted _ -> terminate(retired(_ -> true));
+            case BarnRecord.SecretPut it -> processes.terminate(retired(it.herd()));
+            case BarnRecord.SecretRemoved it -> processes.terminate(retired(it.herd()));
+            case BarnRecord.PolicyPut _, BarnRecord.Compacted _ ->
+                    processes.terminate(retired(_ -> true));
             default -> {}
         }
     }
@@ -238,7 +238,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
     /** Prevents the reuse of slices, and removes the idle ones. */
     private List<PooledSlice> retired(Predicate<PooledSlice> which) {
-        all.stream().filter(it -> it.claims() > 0).filter(which).forEach(PooledSlice::retire);
+        processes.stream().filter(it -> it.claims() > 0).filter(which).forEach(PooledSlice::retire);
         return idle.remove(it -> which.test(it.slice()));
     }
 
@@ -246,11 +246,11 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     public boolean retire(String herd) {
         CompletableFuture<?>[] exits;
         synchronized (this) {
-            terminate(retired(herd));
+            processes.terminate(retired(herd));
             // This includes slices that are already being terminated. One that works on its first
             // claim contains nothing from an earlier run.
             exits =
-                    all.stream()
+                    processes.stream()
                             .filter(it ->
                                     it.herd().equals(herd) && it.claims() > (it.working() ? 1 : 0))
                             .map(it -> it.process().thenCompose(SliceProcess::exit))
@@ -262,33 +262,10 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
                 .join();
     }
 
-    /** Terminates slices that were removed from the pool, in the background. */
-    private void terminate(List<PooledSlice> slices) {
-        if (!closed) {
-            slices.forEach(it -> launches.execute(it::close));
-        }
-    }
-
-    private PooledSlice launch(SliceLauncher.Shape shape, String herd) {
-        String name = starter.name();
-        CompletableFuture<SliceProcess> process =
-                CompletableFuture.supplyAsync(() -> starter.start(name, shape), launches);
-        PooledSlice slice = new PooledSlice(name, shape, herd, clock.instant(), process);
-        all.add(slice);
-        CompletableFuture<Void> _ =
-                process.thenCompose(SliceProcess::exit)
-                        .handle((exit, failure) -> {
-                            all.remove(slice);
-                            discard(slice);
-                            return null;
-                        });
-        return slice;
-    }
-
     /** Terminates a slice, or removes the cgroup of a dead one, unless a run has claimed it. */
     private synchronized void discard(PooledSlice slice) {
-        terminate(spares.remove(slice::equals));
-        terminate(idle.remove(it -> it.slice().equals(slice)));
+        processes.terminate(spares.remove(slice::equals));
+        processes.terminate(idle.remove(it -> it.slice().equals(slice)));
     }
 
     private synchronized void maintain() {
@@ -313,17 +290,17 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
     private void maintainIdle(PressureStall pressure) {
         Instant now = clock.instant();
-        terminate(
+        processes.terminate(
                 idle.remove(it -> it.expired(now) || pressure.memory() >= PoolPolicy.PRESSURE_MAX));
-        terminate(evicted());
+        processes.terminate(evicted());
         if (now.isAfter(inspected.plus(INSPECTION))) {
             inspected = now;
-            terminate(idle.remove(it -> !it.slice().process().join().frozen()));
+            processes.terminate(idle.remove(it -> !it.slice().process().join().frozen()));
         }
         Set<String> removed = new HashSet<>(installed);
         installed = starter.installed();
         removed.removeAll(installed);
-        terminate(
+        processes.terminate(
                 retired(it ->
                         it.shape().jars().stream()
                                 .anyMatch(jar -> removed.contains(jar.sha256()))));
@@ -333,8 +310,9 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     private boolean maintainSpares(RefillTiming timing, PressureStall pressure) {
         long now = System.nanoTime();
         long budget = memory.budgetBytes().getAsLong();
-        timing.observe(count(it -> it.workingSince(now - RefillTiming.RECENT.toNanos())), now);
-        terminate(spares.surplus(spares.state(budget, pressure), clock.instant()));
+        timing.observe(
+                processes.count(it -> it.workingSince(now - RefillTiming.RECENT.toNanos())), now);
+        processes.terminate(spares.surplus(spares.state(budget, pressure), clock.instant()));
         Predicate<Kind> permitted = it -> timing.mayLaunch(it.shape().pace(), now);
         Optional<Kind> next = PoolPolicy.next(spares.state(budget, pressure), now, permitted);
         while (next.isPresent()) {
@@ -343,26 +321,22 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
         }
         if (timing.mayWarmUp(now)
                 && !PoolPolicy.pressed(spares.state(budget, pressure))
-                && count(PooledSlice::warming) < WARMING_MAX) {
+                && processes.count(PooledSlice::warming) < WARMING_MAX) {
             spares.nextWarmUp().ifPresent(PooledSlice::warmUp);
         }
         return spares.nextWarmUp().isPresent()
-                || count(PooledSlice::launching) > 0
+                || processes.count(PooledSlice::launching) > 0
                 || PoolPolicy.next(spares.state(budget, pressure), now, _ -> true).isPresent();
-    }
-
-    private long count(Predicate<PooledSlice> which) {
-        return all.stream().filter(which).count();
     }
 
     /** Starts a slice that can be claimed immediately, even before it is warm. */
     private void park(Kind kind) {
-        PooledSlice slice = launch(kind.shape(), kind.herd());
+        PooledSlice slice = processes.launch(kind.shape(), kind.herd());
         spares.add(kind, slice);
         CompletableFuture<Void> _ =
                 slice.warm()
                         .completeOnTimeout(false, WARM_SECONDS_MAX, TimeUnit.SECONDS)
-                        .thenAcceptAsync(warm -> warmed(slice, warm), launches);
+                        .thenAcceptAsync(warm -> warmed(slice, warm), processes.background());
     }
 
     private void warmed(PooledSlice slice, boolean warm) {
@@ -374,7 +348,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             used.ifPresent(spares::measured);
             if (!warm) {
                 // It timed out or exited, so the next claim needs a cold start.
-                terminate(spares.remove(slice::equals));
+                processes.terminate(spares.remove(slice::equals));
             } else if (slice.claims() == 0) {
                 slice.park();
             }
@@ -383,7 +357,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
     @Override
     public List<LiveSlice> slices() {
-        return all.stream()
+        return processes.stream()
                 .flatMap(slice -> slice.live().stream())
                 .sorted(Comparator.comparing(LiveSlice::since).thenComparing(LiveSlice::name))
                 .toList();
@@ -398,17 +372,11 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
-            terminate(spares.remove(_ -> true));
-            terminate(idle.remove(_ -> true));
+            processes.terminate(spares.remove(_ -> true));
+            processes.terminate(idle.remove(_ -> true));
             closed = true;
         }
         maintenance.interrupt();
-        launches.shutdown();
-        try {
-            boolean _ = launches.awaitTermination(CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        starter.close();
+        processes.close(CLOSING_MAX);
     }
 }

@@ -311,7 +311,7 @@ public final class FormatVersion {
 
     /** Returns whether a state uses a version or a later one, so that all nodes support it. */
     public static boolean uses(State state, int version) {
-        // Facts answer most requests of a cluster without a scan of the runs.
+        // In a cluster, this usually avoids a scan of the runs.
         return (version <= NINTH && !state.image().governance().facts().isEmpty())
                 || of(state) >= version;
     }

@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "List or show running slices.",
             "",
-            "A slice exists while a run needs it. A server also keeps idle slices for reuse, and warm slices for herds that do not reuse them. Memory and CPU time are measured by the slice's cgroup."
+            "A slice exists while a run needs it. A server also keeps idle slices for"
+                    + " reuse, and warm slices for herds that do not reuse them. Memory"
+                    + " and CPU time are measured by the slice's cgroup."
         },
         synopsisSubcommandLabel = "(list | show)",
         footerHeading = "%nExample:%n",

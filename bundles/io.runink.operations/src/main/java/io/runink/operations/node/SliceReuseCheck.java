@@ -33,8 +33,10 @@ public final class SliceReuseCheck {
                     machine.name(),
                     false,
                     "not enabled in: " + String.join(", ", undecided),
-                    "for faster runs, add 'reuse-slices = true' under [policy] in the herd file and run 'runi herd apply"
-                            + " FILE'; SECURITY.md describes the risk, and 'false' keeps a new process for every run");
+                    "for faster runs, add 'reuse-slices = true' under [policy] in the"
+                            + " herd file and run 'runi herd apply"
+                            + " FILE'; SECURITY.md describes the risk, and 'false'"
+                            + " keeps a new process for every run");
         }
         if (!context.need(Barn.class).upgraded()) {
             return new Fact(
@@ -59,7 +61,8 @@ public final class SliceReuseCheck {
                             + pool.failedChecks()
                             + ", the last because "
                             + pool.lastFinding(),
-                    "runs are correct but slower; make contract functions and plugins release what they acquire");
+                    "runs are correct but slower; make contract functions and plugins"
+                            + " release what they acquire");
         }
         return machine;
     }
