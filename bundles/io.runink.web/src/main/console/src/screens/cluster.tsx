@@ -36,10 +36,10 @@ export function Cluster() {
               <Runtimes />
               <Section title="Slices" aside="isolated processes on this node, each serving one run at a time">
                 {slices.length === 0 ? <None>No slices are running. Slices start when a run starts.</None> : (
-                  <Table head={<tr><th>Slice</th><th>State</th><th class="wide">Herd</th><th>Run</th><th class="wide">Isolation</th><th class="num wide">Claims</th><th class="num wide">Memory</th></tr>}>
+                  <Table head={<tr><th>Slice</th><th>State</th><th class="wide">Herd</th><th class="wide">Part</th><th>Run</th><th class="wide">Isolation</th><th class="num wide">Claims</th><th class="num wide">Memory</th></tr>}>
                     {slices.map((it) => (
                       <tr key={it.name}>
-                        <td class="name">{plain(it.name)}</td><td>{it.state.toLowerCase()}</td><td class="wide">{plain(it.herd)}</td><td>{it.run ? <a class="code" href={to(["runs", it.run])}>{brief(it.run)}</a> : "–"}</td><td class="wide">{it.isolation}</td><td class="num wide">{it.claims}</td>
+                        <td class="name">{plain(it.name)}</td><td>{it.state.toLowerCase()}</td><td class="wide">{plain(it.herd)}</td><td class="wide">{it.slice ? plain(it.slice) : "–"}</td><td>{it.run ? <a class="code" href={to(["runs", it.run])}>{brief(it.run)}</a> : "–"}</td><td class="wide">{it.isolation.toLowerCase()}</td><td class="num wide">{it.claims}</td>
                         <td class="num wide">{it.usage?.memoryBytes ? bytes(it.usage.memoryBytes) : "–"}{it.limits.memoryBytes ? ` of ${bytes(it.limits.memoryBytes)}` : ""}</td>
                       </tr>
                     ))}

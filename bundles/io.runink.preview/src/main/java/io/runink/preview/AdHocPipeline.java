@@ -265,7 +265,7 @@ final class AdHocPipeline {
         record(archive);
         RunRequest request =
                 new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder);
-        return context.run(request);
+        return context.run(request.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, ""))));
     }
 
     /**

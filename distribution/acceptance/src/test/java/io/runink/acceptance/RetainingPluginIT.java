@@ -126,7 +126,11 @@ final class RetainingPluginIT {
     })
     void aSliceThatRetainsSomethingCompletesItsRunAndIsNotReused(
             String retained, boolean sandboxed, String finding) throws IOException {
+        // The first run may claim a slice during its warm-up, which is then not kept.
         Map<String, Long> clean = run("nothing", sandboxed);
+        for (int i = 0; i < 5 && !clean.values().stream().allMatch(ReusedSlices::alive); i++) {
+            clean = run("nothing", sandboxed);
+        }
 
         assertThat(run(retained, sandboxed))
                 .as("it is reused until it misbehaves")
@@ -135,6 +139,22 @@ final class RetainingPluginIT {
         assertThat(ReusedSlices.alive(Objects.requireNonNull(clean.get("source")))).isFalse();
         assertThat(ReusedSlices.idle(runi, "plugins")).contains(clean.get("sink"));
         assertThat(ReusedSlices.list(runi).at("/pool/lastFinding").asText()).contains(finding);
+    }
+
+    @Test
+    void aSliceThatFailsTheCheckIsReplacedByAWarmOneWhichCanBeReused() throws Exception {
+        run("file", true);
+        // Slices do not warm up while the machine is overloaded, so this wait may time out.
+        for (int i = 0;
+                i < 100 && !ReusedSlices.list(runi).findValuesAsText("state").contains("PARKED");
+                i++) {
+            Thread.sleep(100);
+        }
+        long failed = ReusedSlices.list(runi).at("/pool/failedChecks").asLong();
+
+        run("nothing", true);
+
+        assertThat(ReusedSlices.list(runi).at("/pool/failedChecks").asLong()).isEqualTo(failed);
     }
 
     @Test

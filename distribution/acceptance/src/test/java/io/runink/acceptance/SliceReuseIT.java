@@ -275,6 +275,34 @@ final class SliceReuseIT {
     }
 
     @Test
+    void aQueryKeepsItsSourceAndSinkButNotTheSliceOfItsGeneratedPipeline() throws IOException {
+        Runi runi = new Runi(Files.createDirectory(temporary.resolve("queries")));
+        try (DedicatedServer _ = new DedicatedServer(runi)) {
+            ReusedSlices.herd(runi, "queries", FiveCommandsTest.level(), ON);
+            runi.write("numbers.csv", "id,amount\n1,20\n2,22\n");
+
+            for (int i = 0; i < 2; i++) {
+                assertThat(
+                                runi.run(
+                                                "query",
+                                                "select sum(amount) as total from input",
+                                                "numbers.csv")
+                                        .exits(0)
+                                        .out())
+                        .contains("42");
+            }
+
+            JsonNode slices = ReusedSlices.list(runi);
+            assertThat(slices.at("/pool/reused").asInt()).isPositive();
+            assertThat(slices.path("slices"))
+                    .filteredOn(it -> it.path("state").asText().equals("IDLE"))
+                    .extracting(it -> it.path("slice").asText())
+                    .contains("source", "sink")
+                    .doesNotContain("query");
+        }
+    }
+
+    @Test
     void auditsReuseSlicesAndASmallerBudgetEvictsThem() throws Exception {
         Runi runi = workspace("audits", ON, "");
         runi.run("audit", "--scenario", "copy.dsl", "--golden", "people.csv");

@@ -73,6 +73,12 @@ public record RunRequest(
     /** The reserved entry of {@link #again} that {@link #inNewSlices} adds. */
     public static final String NEW_SLICES = "/new-slices";
 
+    /**
+     * The reserved entry of {@link #again} for a generated DAG that never runs again. Slices that
+     * could serve only this DAG are not kept.
+     */
+    public static final String ONE_OFF = "/one-off";
+
     public RunRequest {
         Objects.requireNonNull(archive, "archive is null");
         inputs = Map.copyOf(inputs);

@@ -6,6 +6,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunRequest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,7 @@ public final class SliceDemand {
     /** Returns the reuse key of a slice; empty if it serves only this claim. */
     Optional<ReuseKey> key(SliceRequest request, SliceLauncher.Shape shape) {
         return Optional.ofNullable(owner)
-                .map(it -> ReuseKey.of(it, request, shape, dag, assignment.plan().dagDigest()));
+                .map(it -> ReuseKey.of(it, request, shape, dag, assignment.plan().dagDigest()))
+                .filter(it -> it.builtIn() || !assignment.again().containsKey(RunRequest.ONE_OFF));
     }
 }

@@ -197,7 +197,7 @@ public final class HerdCommand {
                         + herd.isolation()
                         + (herd.slicePerStep() ? ", one slice per step" : "")
                         + (herd.sharedSlice() ? ", one slice for built-in code" : "")
-                        + (herd.reuseSlices() ? ", slices are reused" : ""));
+                        + (herd.reuseSlices() ? ", slices may be reused" : ""));
         console.line(
                 "  quota: %s, %s cores, %s, %s of scratch space"
                         .formatted(
