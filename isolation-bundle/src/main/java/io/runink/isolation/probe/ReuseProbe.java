@@ -31,7 +31,11 @@ public record ReuseProbe(Machine machine, Function<LaunchSpec, SliceProcess> sta
     /** Tests one level. */
     public Fact run(IsolationLevel level) {
         if (level == IsolationLevel.NONE) {
-            return impossible("slices are threads of the server, which cannot be frozen");
+            return new Fact(
+                    NAME,
+                    false,
+                    "slices are threads of the server, which cannot be frozen",
+                    "make the level 'process' available; 'runi doctor --isolation' shows how");
         }
         Path log = null;
         try {
@@ -79,9 +83,8 @@ public record ReuseProbe(Machine machine, Function<LaunchSpec, SliceProcess> sta
                 NAME,
                 false,
                 "every run starts new slices, because " + reason,
-                "let the server send signals to its slices and read their directories"
-                        + " in /proc; as root in a"
-                        + " container, this requires the capabilities KILL, SYS_PTRACE"
-                        + " and DAC_OVERRIDE");
+                "let the server send signals to its slices and read their directories in /proc;"
+                        + " as root in a container, this requires the capabilities KILL,"
+                        + " SYS_PTRACE and DAC_OVERRIDE");
     }
 }

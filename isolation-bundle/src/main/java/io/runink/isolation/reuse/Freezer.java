@@ -31,7 +31,7 @@ public final class Freezer {
     private static final Duration PAUSE_MAX = Duration.ofMillis(10);
 
     /**
-     * A Java thread that has ended takes a moment to exit in the kernel. The pause between attempts
+     * A Java thread that has ended exits in the kernel slightly later. The pause between attempts
      * doubles, and totals 255 ms.
      */
     private static final int ATTEMPTS = 11;

@@ -24,7 +24,7 @@ final class ProcFiles {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
-    /** Returns the value of the line {@code KEY: VALUE}; empty if there is none. */
+    /** Returns the value of the line {@code KEY: VALUE}, or an empty string. */
     static String value(String text, String key) {
         String lines = "\n" + text + "\n";
         int at = lines.indexOf("\n" + key + ":");
