@@ -120,7 +120,8 @@ def workspace(cluster: Cluster) -> Path:
 def data(rows: int, invalid: str) -> tuple[Path, Path]:
     """Returns the input and its expected results."""
     if not invalid:
-        return spark.data(rows)
+        trades = spark.data(rows)
+        return trades.table, trades.expected
     name = f"trades-{rows}-{invalid}"
     expected = governed.DATA / f"expected-{name}.json"
     if not expected.exists():
@@ -174,7 +175,8 @@ def trial(cluster: Cluster, folder: Path, name: str, table: Path, expected: Path
     shutil.rmtree(out, ignore_errors=True)
     out.mkdir()
     if name == "sql":
-        figures = measure(cluster, *spark.commands(cluster, folder, ["sql"], [])["sql"](table, out))
+        command = spark.commands(cluster, folder, ["sql"], [])["sql"](table, out)
+        figures = measure(cluster, command.words, command.folder)
     else:
         figures = measure(
             cluster,
