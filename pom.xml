@@ -17,6 +17,7 @@
   </licenses>
 
   <modules>
+    <module>.mvn/compiler</module>
     <module>api</module>
     <module>kernel</module>
     <module>bundles</module>
@@ -33,14 +34,14 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
     <runink.long>false</runink.long>
-    <!-- Surefire and Failsafe omit tests with @Tag("long"), without reporting them as skipped. -->
+    <!-- Each test with @Tag("long") must be listed in .ci/excluded-tests.txt. -->
     <excludedGroups>long</excludedGroups>
-    <!-- The integration tier (classes named *IT) runs only with -Pintegration or -Plong. -->
+    <!-- The integration tier (classes named *IT) runs only with -Pci, -Pintegration or -Plong. -->
     <skipITs>true</skipITs>
     <!-- The duration of each target in distribution/fuzz, with -Plong. -->
     <fuzz.seconds>600</fuzz.seconds>
     <!-- Most modules' tests finish before the optimizing compiler pays off, and use half the CPU time without it. -->
-    <runink.test.pace>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</runink.test.pace>
+    <runink.test.pace>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages</runink.test.pace>
 
     <!-- The framework and its services -->
     <felix.framework.version>7.0.5</felix.framework.version>
@@ -107,6 +108,7 @@
     <!-- Tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <json.schema.version>2.0.8</json.schema.version>
     <jazzer.version>0.30.0</jazzer.version>
     <mariadb.driver.version>4.0.0</mariadb.driver.version>
@@ -498,6 +500,9 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven.compiler.version}</version>
           <configuration>
+            <!-- One javac process serves all modules; see .mvn/compiler. -->
+            <compilerId>javac-resident</compilerId>
+            <fork>true</fork>
             <release>${java.release}</release>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -505,24 +510,21 @@
               <arg>-Xlint:all,-processing,-classfile,-exports,-requires-automatic,-path</arg>
               <arg>-Werror</arg>
               <arg>-parameters</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- ArrayRecordComponent is off: a compiled jar is a byte[], and a wrapper would not make it clearer. -->
-              <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              <!-- On two cores, the optimizing compiler costs more CPU time than it saves. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xms512m</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>io.runink</groupId>
+              <artifactId>runink-build</artifactId>
+              <version>${project.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>biz.aQute.bnd</groupId>
@@ -670,6 +672,65 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
 
   <profiles>
     <profile>
+      <!-- Adds the integration tier, Error Prone and NullAway to the default build. -->
+      <id>ci</id>
+      <properties>
+        <skipITs>false</skipITs>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven would not recompile, and so not analyze, what a default build has compiled. -->
+                <id>unanalyzed-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- ArrayRecordComponent is off: a compiled jar is a byte[], and a wrapper would not make it clearer. -->
+                <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Only the tests that need databases, brokers, clusters, Spark, a browser or root. -->
       <id>integration</id>
       <properties>
@@ -729,36 +790,6 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
       </properties>
     </profile>
     <profile>
-      <!-- If Maven runs on the compiling JDK, the static checks stay loaded across modules. -->
-      <id>resident-checks</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <modules>
-        <module>.mvn/compiler</module>
-      </modules>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerId>javac-resident</compilerId>
-              </configuration>
-              <dependencies>
-                <dependency>
-                  <groupId>io.runink</groupId>
-                  <artifactId>runink-build</artifactId>
-                  <version>${project.version}</version>
-                </dependency>
-              </dependencies>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
       <!-- Maven itself runs on an older JDK: find an installed JDK 25 and fork javac and the tests there. -->
       <id>older-jdk-runs-maven</id>
       <activation>
@@ -783,25 +814,6 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <compilerArgs combine.children="append">
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -6,7 +6,7 @@
   <groupId>io.runink</groupId>
   <artifactId>runink-build</artifactId>
   <version>1.0.0</version>
-  <name>Runink build: javac with resident checks</name>
+  <name>Runink build: one javac process for all modules</name>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -1,27 +1,24 @@
 package io.runink.build;
 
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.Writer;
-import java.nio.charset.Charset;
-import java.util.Locale;
-import java.util.Set;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import javax.inject.Named;
 import javax.inject.Singleton;
-import javax.lang.model.SourceVersion;
-import javax.tools.DiagnosticListener;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.StandardJavaFileManager;
-import org.codehaus.plexus.compiler.javac.InProcessCompiler;
+import org.codehaus.plexus.compiler.CompilerConfiguration;
+import org.codehaus.plexus.compiler.CompilerException;
+import org.codehaus.plexus.compiler.CompilerResult;
 import org.codehaus.plexus.compiler.javac.JavacCompiler;
-import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
 
 /**
- * A {@code javac} for maven-compiler-plugin that keeps Error Prone and NullAway loaded across
- * modules. Otherwise each compilation reloads their classes and the JVM optimizes them again, which
- * costs five seconds of CPU time per module.
+ * A forked {@code javac} for maven-compiler-plugin that serves all modules from one process.
+ * Otherwise each of about 170 compilations would load and optimize javac and its plugins again.
+ * Because it is a separate process, Maven itself can run on an older JDK.
  */
 @Named(ResidentJavac.ID)
 @Singleton
@@ -29,13 +26,8 @@ public final class ResidentJavac extends JavacCompiler {
 
     static final String ID = "javac-resident";
 
-    private final InProcessCompiler compiler =
-            new JavaxToolsCompiler() {
-                @Override
-                protected JavaCompiler newJavaCompiler() {
-                    return new Tool(super.newJavaCompiler());
-                }
-            };
+    /** The processes by command line. They exit with Maven. */
+    private final Map<List<String>, JavacClient> processes = new HashMap<>();
 
     /** Called by Maven. */
     public ResidentJavac() {}
@@ -46,51 +38,41 @@ public final class ResidentJavac extends JavacCompiler {
     }
 
     @Override
-    protected InProcessCompiler inProcessCompiler() {
-        return compiler;
+    protected CompilerResult compileOutOfProcess(
+            CompilerConfiguration configuration, String javac, String[] arguments)
+            throws CompilerException {
+        try {
+            return process(command(configuration, Path.of(javac))).compile(arguments);
+        } catch (IOException e) {
+            throw new CompilerException("The javac process failed; see its output above", e);
+        }
     }
 
-    /** The JDK's compiler with {@link ResidentFiles}. */
-    private static final class Tool implements JavaCompiler {
-
-        private final JavaCompiler javac;
-
-        Tool(JavaCompiler javac) {
-            this.javac = javac;
+    private synchronized JavacClient process(List<String> command) throws IOException {
+        if (!processes.containsKey(command)) {
+            processes.put(command, new JavacClient(command));
         }
+        return processes.get(command);
+    }
 
-        @Override
-        public StandardJavaFileManager getStandardFileManager(
-                DiagnosticListener<? super JavaFileObject> listener,
-                Locale locale,
-                Charset charset) {
-            return new ResidentFiles(javac.getStandardFileManager(listener, locale, charset));
+    private static List<String> command(CompilerConfiguration configuration, Path javac) {
+        List<String> command = new ArrayList<>();
+        command.add(javac.resolveSibling("java").toString());
+        for (String argument : configuration.getCustomCompilerArgumentsAsMap().keySet()) {
+            if (argument != null && argument.startsWith("-J")) {
+                command.add(argument.substring("-J".length()));
+            }
         }
-
-        @Override
-        public CompilationTask getTask(
-                Writer out,
-                JavaFileManager files,
-                DiagnosticListener<? super JavaFileObject> listener,
-                Iterable<String> options,
-                Iterable<String> classes,
-                Iterable<? extends JavaFileObject> sources) {
-            return javac.getTask(out, files, listener, options, classes, sources);
+        var location = JavacServer.class.getProtectionDomain().getCodeSource().getLocation();
+        List<String> classPath = new ArrayList<>();
+        classPath.add(Path.of(URI.create(location.toString())).toString());
+        // javac creates a plugin class loader per compilation, which asks the class path first.
+        // Plugins that are also on the class path are therefore loaded only once.
+        if (configuration.getProcessorPathEntries() != null) {
+            classPath.addAll(configuration.getProcessorPathEntries());
         }
-
-        @Override
-        public int run(InputStream in, OutputStream out, OutputStream err, String... arguments) {
-            return javac.run(in, out, err, arguments);
-        }
-
-        @Override
-        public Set<SourceVersion> getSourceVersions() {
-            return javac.getSourceVersions();
-        }
-
-        @Override
-        public int isSupportedOption(String option) {
-            return javac.isSupportedOption(option);
-        }
+        command.add("--class-path=" + String.join(File.pathSeparator, classPath));
+        command.add(JavacServer.class.getName());
+        return command;
     }
 }
