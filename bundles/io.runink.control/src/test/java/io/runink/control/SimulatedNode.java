@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedNode implements Barn {
 
-    /** Same as {@code Heartbeat.SECONDS}. */
+    /** The default of {@code LeaseTimes.heartbeat}. */
     private static final long BEAT = 5;
 
     private final SimulatedCluster cluster;

@@ -14,9 +14,6 @@ record Heartbeat(String node, long life) {
     /** The topic of heartbeat requests. */
     static final String TOPIC = "beat";
 
-    /** The interval between heartbeats. */
-    static final long SECONDS = 5;
-
     /** The leader's response. */
     enum Answer {
         /** The node is a registered worker. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,21 +33,10 @@ final class Leases implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
 
-    /** The lease of a node that responds to probes, and of all nodes during an upgrade. */
-    static final Duration LEASE = Duration.ofSeconds(20);
-
-    /** The lease of a silent node: longer than an election followed by a heartbeat interval. */
-    private static final Duration SILENCE = Duration.ofSeconds(12);
-
-    private static final Duration OVERDUE = Duration.ofSeconds(Heartbeat.SECONDS + 1);
-
     /** Consecutive refused connections that show that no process listens on a node's port. */
     private static final int REFUSALS = 2;
 
     private static final Duration LOOK = Duration.ofSeconds(1);
-
-    /** A gap this long between checks means that the leader stalled and missed heartbeats. */
-    private static final Duration STOOD_STILL = Duration.ofSeconds(4);
 
     /** The time of a node's last heartbeat, on the monotonic clock. */
     private record Heard(long life, long nanos) {}
@@ -68,6 +58,7 @@ final class Leases implements AutoCloseable {
     private final NodeLink link;
     private final InstantSource clock;
     private final LongSupplier nanos;
+    private final Supplier<LeaseTimes> setting;
     private final Map<String, NodeState> nodes = new ConcurrentHashMap<>();
     private final Map<String, Heard> heard = new ConcurrentHashMap<>();
 
@@ -88,11 +79,17 @@ final class Leases implements AutoCloseable {
      *
      * @param nanos a clock like {@link System#nanoTime}
      */
-    Leases(Barn barn, NodeLink link, InstantSource clock, LongSupplier nanos) {
+    Leases(
+            Barn barn,
+            NodeLink link,
+            InstantSource clock,
+            LongSupplier nanos,
+            Supplier<LeaseTimes> setting) {
         this.barn = barn;
         this.link = link;
         this.clock = clock;
         this.nanos = nanos;
+        this.setting = setting;
         this.looked = nanos.getAsLong();
     }
 
@@ -135,9 +132,10 @@ final class Leases implements AutoCloseable {
     /** Marks expired nodes as lost, and requeues the runs of nodes past their drain deadline. */
     void look() {
         follow();
+        LeaseTimes times = setting.get();
         long now = nanos.getAsLong();
         boolean leader = link.leads();
-        if (!leader || !leading || now - looked > STOOD_STILL.toNanos()) {
+        if (!leader || !leading || now - looked > times.stall().toNanos()) {
             since = now;
             heard.clear();
         }
@@ -149,9 +147,9 @@ final class Leases implements AutoCloseable {
         for (NodeState node : nodes.values()) {
             Heard last = heard.get(node.name());
             long from = last == null || last.life() != node.life() ? since : last.nanos();
-            boolean overdue = from == since || now - from > OVERDUE.toNanos();
+            boolean overdue = from == since || now - from > times.overdue().toNanos();
             if (node.status() != Status.LOST
-                    && (now - from > LEASE.toNanos()
+                    && (now - from > times.lease().toNanos()
                             || (probing && overdue && dead(node.name(), from, now)))) {
                 // A leader that is cut off finds all others silent. Its command would wait, and be
                 // forwarded to its successor, so a read must first confirm that it still leads.
@@ -188,7 +186,7 @@ final class Leases implements AutoCloseable {
             // No node has incarnation 0, so this renews no lease.
             it.pending = link.ask(node, Heartbeat.TOPIC, new Heartbeat(node, 0).bytes());
         }
-        return it.refused >= REFUSALS || now - it.answered > SILENCE.toNanos();
+        return it.refused >= REFUSALS || now - it.answered > setting.get().silence().toNanos();
     }
 
     private static boolean refused(@Nullable Throwable failure) {

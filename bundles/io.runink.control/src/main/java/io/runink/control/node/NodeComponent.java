@@ -14,17 +14,34 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
  * Makes the server of a cluster node accept runs. A single-command kernel accepts none, but detects
  * lost nodes while it is the leader. Does nothing outside a cluster.
  */
-@Component(service = NodeResponder.class, immediate = true)
+@Component(service = NodeResponder.class, immediate = true, configurationPid = "io.runink.cluster")
+@Designate(ocd = NodeComponent.Config.class)
 public final class NodeComponent implements NodeResponder {
+
+    /** The configuration properties; {@code $_$} encodes a hyphen. */
+    @ObjectClassDefinition(name = "Cluster", description = "The detection of lost nodes")
+    @interface Config {
+        @AttributeDefinition(
+                name = "lease-seconds",
+                description = "Maximum seconds without a heartbeat before a node is lost",
+                min = "" + LeaseTimes.SECONDS_MIN,
+                max = "" + LeaseTimes.SECONDS_MAX)
+        int lease$_$seconds() default LeaseTimes.SECONDS_DEFAULT;
+    }
 
     private final @Nullable WorkerRegistration presence;
     private final @Nullable Leases leases;
+    private volatile LeaseTimes times;
 
     /**
      * Called by Declarative Services.
@@ -39,14 +56,16 @@ public final class NodeComponent implements NodeResponder {
             @Reference NodeLink link,
             @Reference RunMonitor agent,
             @Reference Launcher launcher,
-            @Reference Plugins plugins) {
+            @Reference Plugins plugins,
+            Config config) {
+        this.times = new LeaseTimes(config.lease$_$seconds());
         if (barn.alone()) {
             this.presence = null;
             this.leases = null;
             return;
         }
         Clock clock = Clock.systemUTC();
-        this.leases = new Leases(barn, link, clock, System::nanoTime);
+        this.leases = new Leases(barn, link, clock, System::nanoTime, () -> times);
         leases.start();
         if (!kernel.server()) {
             this.presence = null;
@@ -59,7 +78,7 @@ public final class NodeComponent implements NodeResponder {
                         plugins,
                         cluster.part().labels(),
                         agent::has);
-        this.presence = new WorkerRegistration(barn, link, own, clock);
+        this.presence = new WorkerRegistration(barn, link, own, clock, () -> times);
         presence.start();
     }
 
@@ -73,6 +92,12 @@ public final class NodeComponent implements NodeResponder {
         return leases == null
                 ? Heartbeat.Answer.ELSEWHERE.bytes()
                 : leases.hear(Heartbeat.parse(question)).bytes();
+    }
+
+    /** Applies a change in place, because deactivation would restart this node's runs. */
+    @Modified
+    void change(Config config) {
+        times = new LeaseTimes(config.lease$_$seconds());
     }
 
     @Deactivate

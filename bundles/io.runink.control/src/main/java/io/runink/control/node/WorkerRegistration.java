@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,11 +29,6 @@ final class WorkerRegistration implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRegistration.class);
 
-    /** Counted from sending the last acknowledged heartbeat, so it expires before the leader's. */
-    private static final Duration LEASE = Duration.ofSeconds(10);
-
-    private static final long ANSWER_SECONDS_MAX = 4;
-
     /** How long a stopping server waits to notify the cluster. */
     private static final Duration LEAVING = Duration.ofSeconds(2);
 
@@ -40,6 +36,7 @@ final class WorkerRegistration implements AutoCloseable {
     private final NodeLink link;
     private final LocalOffer own;
     private final InstantSource clock;
+    private final Supplier<LeaseTimes> setting;
     private final Semaphore changed = new Semaphore(0);
     private final Thread thread =
             Thread.ofPlatform().daemon().name("runink-node").unstarted(this::run);
@@ -56,11 +53,17 @@ final class WorkerRegistration implements AutoCloseable {
     /** The last reason why joining failed, which may persist throughout a cluster upgrade. */
     private @Nullable String refusal;
 
-    WorkerRegistration(Barn barn, NodeLink link, LocalOffer own, InstantSource clock) {
+    WorkerRegistration(
+            Barn barn,
+            NodeLink link,
+            LocalOffer own,
+            InstantSource clock,
+            Supplier<LeaseTimes> setting) {
         this.barn = barn;
         this.link = link;
         this.own = own;
         this.clock = clock;
+        this.setting = setting;
     }
 
     void start() {
@@ -72,7 +75,8 @@ final class WorkerRegistration implements AutoCloseable {
             while (true) {
                 changed.drainPermits();
                 look();
-                boolean _ = changed.tryAcquire(Heartbeat.SECONDS, TimeUnit.SECONDS);
+                long interval = setting.get().heartbeat().toMillis();
+                boolean _ = changed.tryAcquire(interval, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -138,7 +142,7 @@ final class WorkerRegistration implements AutoCloseable {
                 back = true;
             }
             case ELSEWHERE -> {
-                if (!silent && sent - answered > LEASE.toNanos()) {
+                if (!silent && sent - answered > setting.get().warning().toNanos()) {
                     silent = true;
                     LOG.warn(
                             "no leader is responding: active runs continue, but wait before they"
@@ -157,7 +161,7 @@ final class WorkerRegistration implements AutoCloseable {
         try {
             return Heartbeat.Answer.parse(
                     link.ask(leader.get(), Heartbeat.TOPIC, beat)
-                            .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS));
+                            .get(setting.get().response().toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("the leader is not responding", e);
             return Heartbeat.Answer.ELSEWHERE;

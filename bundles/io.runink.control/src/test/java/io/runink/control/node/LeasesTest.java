@@ -31,7 +31,8 @@ final class LeasesTest {
     private final FakeLink link = new FakeLink();
     private long nanos;
     private Instant now = Samples.START;
-    private final Leases leases = new Leases(barn, link, clock(), () -> nanos);
+    private LeaseTimes times = new LeaseTimes(LeaseTimes.SECONDS_DEFAULT);
+    private final Leases leases = new Leases(barn, link, clock(), () -> nanos, () -> times);
 
     private InstantSource clock() {
         return () -> now;
@@ -124,7 +125,7 @@ final class LeasesTest {
                                 getClass().getClassLoader(),
                                 new Class<?>[] {NodeLink.class},
                                 (_, _, _) -> checks.getAndDecrement() > 0);
-        Leases former = new Leases(barn, replaced, clock(), () -> nanos);
+        Leases former = new Leases(barn, replaced, clock(), () -> nanos, () -> times);
         for (int second = 0; second < 30; second++) {
             checks.set(1);
             nanos += Duration.ofSeconds(1).toNanos();
@@ -180,7 +181,7 @@ final class LeasesTest {
     private int secondsUntilLost(CompletableFuture<byte[]> response) throws IOException {
         barn.submit(new BarnCommand.PutFacts(List.of(new Fact(Facts.ENABLED, null, "yes"))));
         link.response = CompletableFuture.completedFuture(new byte[0]);
-        try (Leases probing = new Leases(barn, link, clock(), () -> nanos)) {
+        try (Leases probing = new Leases(barn, link, clock(), () -> nanos, () -> times)) {
             probing.look();
             nanos++;
             probing.hear(new Heartbeat("n2", 1));
@@ -212,6 +213,25 @@ final class LeasesTest {
     @Test
     void aNodeThatRespondsToProbesHasTheFullLease() throws IOException {
         assertThat(secondsUntilLost(CompletableFuture.completedFuture(new byte[0]))).isEqualTo(21);
+    }
+
+    @Test
+    void aShorterLeaseDetectsSilenceSooner() throws IOException {
+        times = new LeaseTimes(10);
+
+        assertThat(secondsUntilLost(new CompletableFuture<>())).isEqualTo(7);
+    }
+
+    @Test
+    void aChangedLeaseAppliesAtOnceAndKeepsNodesThatUseTheDefault() throws IOException {
+        times = new LeaseTimes(10);
+        for (int beat = 0; beat < 3; beat++) {
+            pass(4);
+            pass(1, "n1");
+        }
+
+        assertThat(status("n1")).isEqualTo(Status.READY);
+        assertThat(status("n2")).isEqualTo(Status.LOST);
     }
 
     private RunStatus run(String run) {

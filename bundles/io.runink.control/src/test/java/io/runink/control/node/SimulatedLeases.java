@@ -12,7 +12,8 @@ public final class SimulatedLeases {
     private final Leases leases;
 
     public SimulatedLeases(Barn barn, InstantSource clock, LongSupplier nanos) {
-        leases = new Leases(barn, link, clock, nanos);
+        LeaseTimes times = new LeaseTimes(LeaseTimes.SECONDS_DEFAULT);
+        leases = new Leases(barn, link, clock, nanos, () -> times);
     }
 
     /** Performs the check that runs every second. */
