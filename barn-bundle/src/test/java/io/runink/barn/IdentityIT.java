@@ -42,7 +42,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -197,7 +196,6 @@ final class IdentityIT {
     }
 
     @Test
-    @Tag("long")
     void aWorkerReturnsWithAnExpiredCertificateAfterTheFirstNodeWasReplaced() throws Exception {
         RaftBarn one = found();
         RaftBarn two = join(token(one, true).secret(), "n2", true);

@@ -3,6 +3,7 @@ package io.runink.barn.commit;
 import io.runink.api.barn.BarnCommand;
 import io.runink.barn.state.FormatVersion;
 import io.runink.barn.state.decision.BarnError;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeVersions {
 
     /** Longer than it takes to reconnect to a node that was restarted. */
-    private static final long SECONDS_MAX = 15;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final long PAUSE_MILLIS = 500;
 
@@ -32,6 +33,7 @@ public final class NodeVersions {
 
     private final Supplier<? extends Collection<RaftPeer>> others;
     private final BiFunction<RaftPeer, byte[], CompletableFuture<byte[]>> ask;
+    private final Duration patience;
 
     /** The known version of each node. A node is queried again only if a newer one is required. */
     private final Map<RaftPeer, Integer> known = new ConcurrentHashMap<>();
@@ -48,8 +50,17 @@ public final class NodeVersions {
     public NodeVersions(
             Supplier<? extends Collection<RaftPeer>> others,
             BiFunction<RaftPeer, byte[], CompletableFuture<byte[]>> ask) {
+        this(others, ask, TIMEOUT);
+    }
+
+    /** Creates a tracker that waits for unresponsive nodes for the given time. */
+    NodeVersions(
+            Supplier<? extends Collection<RaftPeer>> others,
+            BiFunction<RaftPeer, byte[], CompletableFuture<byte[]>> ask,
+            Duration patience) {
         this.others = others;
         this.ask = ask;
+        this.patience = patience;
     }
 
     /**
@@ -99,7 +110,7 @@ public final class NodeVersions {
      * @throws io.runink.api.error.RuninkException if a node is older or does not respond
      */
     public void require(int version) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+        long deadline = System.nanoTime() + patience.toNanos();
         for (RaftPeer node : others.get()) {
             if (known.getOrDefault(node, FormatVersion.FIRST) < version) {
                 int reads = reads(node, deadline);

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.runink.barn.state.FormatVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class NodeVersionsTest {
@@ -30,7 +30,8 @@ final class NodeVersionsTest {
                             answers.keySet().stream()
                                     .map(it -> RaftPeer.newBuilder().setId(it).build())
                                     .toList(),
-                    (node, question) -> answer(node.getId().toString(), question));
+                    (node, question) -> answer(node.getId().toString(), question),
+                    Duration.ofMillis(200));
 
     private CompletableFuture<byte[]> answer(String node, byte[] question) {
         assertThat(text(question)).isEqualTo("{\"items\":[],\"v\":1}");
@@ -101,7 +102,6 @@ final class NodeVersionsTest {
     }
 
     @Test
-    @Tag("long")
     void aNodeThatDoesNotAnswerMayBeOlder() {
         answers.put("n2", "");
 
