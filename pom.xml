@@ -117,7 +117,7 @@
     <postgres.server.version>17.11.0</postgres.server.version>
     <sshd.version>2.20.1</sshd.version>
     <eddsa.version>0.3.0</eddsa.version>
-    <s3mock.version>5.2.3</s3mock.version>
+    <tomcat.version>11.0.24</tomcat.version>
     <keycloak.version>26.7.3</keycloak.version>
     <xz.version>1.12</xz.version>
     <archunit.version>1.5.0</archunit.version>

@@ -35,6 +35,12 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- A real database, started as in the connector's tests. -->
     <dependency>
       <groupId>io.runink</groupId>
@@ -148,10 +154,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Hosts the Iceberg catalog. -->
     <dependency>
-      <groupId>com.adobe.testing</groupId>
-      <artifactId>s3mock</artifactId>
-      <version>${s3mock.version}</version>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>${tomcat.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -192,7 +199,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- On two cores, a second process doubles test times and risks timeouts. -->
+          <!-- Many tests wait for leases, schedules or one thread, so that others can use the CPUs. -->
           <forkCount>${acceptance.forks}</forkCount>
           <systemPropertyVariables>
             <runink.distribution>${project.basedir}/../assembly/target/runink</runink.distribution>
@@ -204,8 +211,6 @@
             <runink.browser>${acceptance.browser}</runink.browser>
             <!-- Test servers are also short-lived. -->
             <runink.pace>${runink.test.pace}</runink.pace>
-            <!-- For test servers: one has a logging back end that conflicts with any other. -->
-            <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
             <org.ops4j.pax.logging.DefaultServiceLog.level>ERROR</org.ops4j.pax.logging.DefaultServiceLog.level>
           </systemPropertyVariables>
         </configuration>
@@ -215,9 +220,9 @@
 
   <properties>
     <skipTests>false</skipTests>
-    <!-- True if an earlier build prepared the installation and this one does not replace it. -->
+    <!-- If true, the installation is used as it is, with or without its startup caches. -->
     <acceptance.prepared>${skipTests}</acceptance.prepared>
-    <acceptance.forks>1</acceptance.forks>
+    <acceptance.forks>3</acceptance.forks>
     <acceptance.rows>300000</acceptance.rows>
     <acceptance.trials>4</acceptance.trials>
     <!-- Whether a missing browser fails the tests that need one (-Pweb). -->

@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -206,7 +205,6 @@ final class ApiIT {
     }
 
     @Test
-    @Tag("long")
     void aStartSaysWhyItOffersNoConsole() throws IOException {
         assertThat(runi.run("server", "start", "--http", "127.0.0.1:1").exits(2).err())
                 .contains("RNK-KERNEL-017", "runi server restart --http=127.0.0.1:1");

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,26 +45,21 @@ final class AppendIT {
 
     @TempDir Path temporary;
 
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        runi = new Runi(folder);
-        runi.run("herd", "init", "my-data-herd").exits(0);
+        herd = TestHerd.in(folder).apply();
+        runi = herd.runi();
         runi.write("contracts/Reading.java", CONTRACT);
         runi.write("readings.dsl", SCENARIOS);
-        runi.run("server", "start").exits(0);
-    }
-
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
     }
 
     private JsonNode archive(String rows, int exit) throws IOException {
         runi.write("in/new.csv", "id\n" + rows);
-        return runi.run("run", "--scenario", "readings.dsl", "--name", "archive", "--json")
+        return herd.run("run", "--scenario", "readings.dsl", "--name", "archive", "--json")
                 .exits(exit)
                 .json();
     }
@@ -92,13 +86,13 @@ final class AppendIT {
                                 .at("/rows/0/id")
                                 .asText())
                 .isEqualTo("4");
-        runi.run("run", "--scenario", "readings.dsl", "--name", "total").exits(0);
+        herd.run("run", "--scenario", "readings.dsl", "--name", "total").exits(0);
         assertThat(runi.folder().resolve("out/total.csv")).hasContent("id\n1\n2");
 
         runi.run("runs", "discard", discarded).exits(0);
         runi.run("runs", "publish", published).exits(0);
         assertThat(files("out/readings")).containsExactly(first + ".csv", published + ".csv");
-        runi.run("run", "--scenario", "readings.dsl", "--name", "total").exits(0);
+        herd.run("run", "--scenario", "readings.dsl", "--name", "total").exits(0);
         assertThat(runi.folder().resolve("out/total.csv")).hasContent("id\n1\n2\n4");
     }
 }

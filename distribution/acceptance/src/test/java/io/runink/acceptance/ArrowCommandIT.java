@@ -19,19 +19,6 @@ final class ArrowCommandIT {
                     .resolve("bundles/io.runink.slice/src/test/resources/io/runink/slice")
                     .resolve("arrow_command.py");
 
-    private static final String HERD =
-            """
-            id = "words"
-
-            [quota]
-            slices = 8
-            cpu = 16
-            memory = "2 GiB"
-
-            [grants]
-            commands = ["python3"]
-            """;
-
     private static final String CONTRACT =
             """
             import io.runink.api.*;
@@ -63,7 +50,7 @@ final class ArrowCommandIT {
         Runi runi = SharedServer.in(Files.createDirectories(temporary.resolve("workspace")));
         Path folder = runi.folder();
         Files.copy(SCRIPT, Files.createDirectories(folder.resolve("scripts")).resolve("mark.py"));
-        Files.writeString(folder.resolve("words.herd"), HERD);
+
         Files.writeString(folder.resolve("Word.java"), CONTRACT);
         Files.writeString(folder.resolve("words.dsl"), SCENARIO);
         Files.writeString(
@@ -73,7 +60,7 @@ final class ArrowCommandIT {
                 {"id":2,"at":"2026-02-28T23:59:59.999999Z"}
                 {"id":3,"word":"three"}
                 """);
-        runi.run("herd", "apply", "words.herd").exits(0);
+        TestHerd.named("words", runi).grant("commands", "python3").apply();
         String level = FiveCommandsTest.level();
         JsonNode report =
                 runi.run("run", "--scenario", "words.dsl", "--isolation", level, "--json")

@@ -62,9 +62,9 @@ final class BackfillIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.run("server", "start").exits(0);
         Trade.workspace(runi);
-        write("contracts/Sales.java", CONTRACT);
-        write("features/day.dsl", DAY);
-        write("features/all.dsl", ALL);
+        runi.write("contracts/Sales.java", CONTRACT);
+        runi.write("features/day.dsl", DAY);
+        runi.write("features/all.dsl", ALL);
         for (int day = 0; day < DAYS; day++) {
             sales(FIRST.plusDays(day));
         }
@@ -76,12 +76,6 @@ final class BackfillIT {
         runi.run("server", "stop");
     }
 
-    private void write(String name, String text) throws IOException {
-        Path file = runi.folder().resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
-    }
-
     private void sales(LocalDate day) throws IOException {
         StringBuilder rows = new StringBuilder();
         for (int i = 0; i < 3; i++) {
@@ -89,7 +83,7 @@ final class BackfillIT {
                     "{\"id\":\"%s-%d\",\"day\":\"%s\",\"amount\":%d}%n"
                             .formatted(day, i, day, i * 10));
         }
-        write("in/" + day.toString().substring(0, 7) + "/" + day + ".json", rows.toString());
+        runi.write("in/" + day.toString().substring(0, 7) + "/" + day + ".json", rows.toString());
     }
 
     @Test

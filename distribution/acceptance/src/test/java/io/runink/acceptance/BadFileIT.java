@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class BadFileIT {
 
     @TempDir Path temporary;
+
+    @AfterEach
+    void stopTheWarmKernel() {
+        new Runi(temporary.resolve("work")).run("server", "stop");
+    }
 
     @Test
     void everyRowOfABadFileIsInTheLedgerOnceInTheEnd() throws Exception {

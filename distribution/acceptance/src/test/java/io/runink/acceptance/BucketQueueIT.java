@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,12 +16,14 @@ final class BucketQueueIT {
 
     @TempDir Path temporary;
     private LakePipelines lake;
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        lake = new LakePipelines(runi);
+        herd = TestHerd.in(Files.createDirectory(temporary.resolve("workspace")));
+        runi = herd.runi();
+        lake = new LakePipelines(herd);
         lake.engine("local:2", temporary, 2);
         runi.write(
                 "Shop.java",
@@ -48,11 +48,6 @@ final class BucketQueueIT {
                 """);
     }
 
-    @AfterEach
-    void stop() {
-        lake.close();
-    }
-
     @Test
     void anErasureCoversTheFilesOfTasksAndNoReplayRestoresTheRows() throws IOException {
         Path staging = Files.createDirectory(temporary.resolve("staging"));
@@ -75,7 +70,7 @@ final class BucketQueueIT {
                         .findFirst()
                         .orElseThrow();
 
-        JsonNode plan = runi.run("compliance", "erase", "m-1002", "--request", "--json").json();
+        JsonNode plan = herd.run("compliance", "erase", "m-1002", "--request", "--json").json();
         assertThat(plan.toString()).contains(lake.prefix + "/rejected/");
         JsonNode certificate =
                 runi.run("compliance", "approve", plan.path("request").asText(), "--json").json();
@@ -104,7 +99,6 @@ final class BucketQueueIT {
     }
 
     @Test
-    @Tag("long")
     void missingAndUnknownFilesAreReported() {
         String run = lake.run().path("run").asText();
         String directory = lake.prefix + "/rejected/";
@@ -113,7 +107,7 @@ final class BucketQueueIT {
 
         assertThat(runi.run("quarantine", "show", run).err())
                 .contains("RNK-CLI-036", "has 0 rejected rows", "expected 3");
-        assertThat(runi.run("compliance", "find", "m-1002", "--json").exits(1).out())
+        assertThat(herd.run("compliance", "find", "m-1002", "--json").exits(1).out())
                 .contains("20200101-000000-00000-*", "no recorded run");
         assertThat(
                         runi.run("quarantine", "discard", run, "--reason=expired", "--json")
@@ -125,7 +119,6 @@ final class BucketQueueIT {
     }
 
     @Test
-    @Tag("long")
     void trialRunsAndOverridesLeaveTheBucketUnchanged() {
         String run = lake.run().path("run").asText();
         List<String> before = lake.store.keys(lake.prefix + "/rejected/");
@@ -148,7 +141,6 @@ final class BucketQueueIT {
     }
 
     @Test
-    @Tag("long")
     void aHeldRunIsPublishedAfterALaterOne() throws IOException {
         Path contracts = runi.folder().resolve("Shop.java");
         String plain = Files.readString(contracts);
@@ -169,13 +161,12 @@ final class BucketQueueIT {
     }
 
     @Test
-    @Tag("long")
     void restoringAFileAfterAnErasureAllowsNoReplay() {
         String run = lake.run("--on=big").path("run").asText();
         String key = lake.store.keys(lake.prefix + "/rejected/" + run).getFirst();
         byte[] content = lake.store.get(key);
         lake.store.delete(key);
-        JsonNode plan = runi.run("compliance", "erase", "m-1002", "--request", "--json").json();
+        JsonNode plan = herd.run("compliance", "erase", "m-1002", "--request", "--json").json();
         runi.run("compliance", "approve", plan.path("request").asText());
         lake.store.put(key, content);
 

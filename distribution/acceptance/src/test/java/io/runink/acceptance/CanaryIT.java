@@ -109,9 +109,9 @@ final class CanaryIT {
         runi =
                 new Runi(Files.createDirectory(temporary.resolve("workspace")))
                         .with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
-        write("contracts/People.java", CONTRACTS);
-        write("features/people.dsl", SCENARIOS);
-        write("data/people.csv", people());
+        runi.write("contracts/People.java", CONTRACTS);
+        runi.write("features/people.dsl", SCENARIOS);
+        runi.write("data/people.csv", people());
         runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
         runi.run("herd", "init", "clinic", "--empty").exits(0);
         runi.given("a key for people and their names").run("secrets", "put", "people").exits(0);
@@ -181,12 +181,6 @@ final class CanaryIT {
     @AfterAll
     void stop() {
         runi.run("server", "stop").exits(0);
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
     }
 
     /** Includes violations in personal and other columns, and malformed rows. */

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +41,7 @@ final class ClientIT {
         } finally {
             long pid = runi.run("server", "status", "--json").json().path("pid").asLong();
             Process waits = runi.start("run", "--dag", dag(runi), "--json");
-            await(runi, "running");
+            Waits.await().until(() -> runi.run("runs", "list").out(), it -> it.contains("running"));
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
             assertThat(runi.result(waits).exits(5).codes()).containsExactly("RNK-KERNEL-010");
         }
@@ -85,16 +84,6 @@ final class ClientIT {
                         "slow.jar")
                 .exits(0);
         return "slow.jar";
-    }
-
-    private static void await(Runi runi, String status) throws InterruptedException {
-        for (int i = 0; i < 300; i++) {
-            if (runi.run("runs", "list").out().contains(status)) {
-                return;
-            }
-            TimeUnit.MILLISECONDS.sleep(200);
-        }
-        throw new AssertionError("no run is " + status);
     }
 
     /** A reader that closes the pipe early only ends the output. */

@@ -93,10 +93,10 @@ final class ConsoleIT {
         runi = new Runi(Files.createDirectory(root.resolve("lake")));
         Browser browser = Browser.require();
         runi.run("herd", "init", "lake", "--empty").exits(0);
-        write("contracts/Positions.java", CONTRACT);
-        write("features/positions.dsl", SCENARIO);
-        write("positions.csv", ROWS);
-        write("prices.csv", "id,price\n1,5\n2,-7\n3,x\n");
+        runi.write("contracts/Positions.java", CONTRACT);
+        runi.write("features/positions.dsl", SCENARIO);
+        runi.write("positions.csv", ROWS);
+        runi.write("prices.csv", "id,price\n1,5\n2,-7\n3,x\n");
         String address = "127.0.0.1:" + Ports.free();
         String outside = "http://127.0.0.1:" + Ports.free() + "/x/";
         runi.run("server", "start", "--http", address, "--public-url", outside).exits(0);
@@ -105,7 +105,7 @@ final class ConsoleIT {
         compile("Prices", "prices.jar");
         runi.run("deploy --dag day.jar --name by-day --partition day --every day".split(" "))
                 .exits(0);
-        write("inbox/late-prices.csv", "id,price\n4,6\n");
+        runi.write("inbox/late-prices.csv", "id,price\n4,6\n");
         String inbox =
                 "deploy --dag prices.jar --name inbox --input source=csv://inbox/*.csv"
                         + " --on-file csv://inbox/*.csv --settled 1h"
@@ -132,9 +132,9 @@ final class ConsoleIT {
         runi.given("client-secret-of-tests")
                 .run("secrets", "put", "sign-in", "--herd", "lake")
                 .exits(0);
-        write("lake.policy", POLICY);
+        runi.write("lake.policy", POLICY);
         runi.run("policy", "apply", "lake.policy").exits(0);
-        write(
+        runi.write(
                 "access/sign-in.toml",
                 """
                 public-url = "%s"
@@ -152,11 +152,5 @@ final class ConsoleIT {
     private void compile(String scenario, String dag) {
         String file = "features/positions.dsl";
         runi.run("compile", "--scenario", file, "--name", scenario, "--out", dag).exits(0);
-    }
-
-    private void write(String name, String text) throws IOException {
-        Path file = runi.folder().resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
     }
 }

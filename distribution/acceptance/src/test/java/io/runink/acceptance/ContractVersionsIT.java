@@ -50,10 +50,6 @@ final class ContractVersionsIT {
 
     private Runi runi = new Runi(Path.of("."));
 
-    private void write(String file, String text) throws IOException {
-        Files.writeString(runi.folder().resolve(file), text);
-    }
-
     @AfterEach
     void stop() {
         runi.run("server", "stop");
@@ -62,9 +58,9 @@ final class ContractVersionsIT {
     private void workspace() throws IOException {
         runi = new Runi(Files.createDirectories(root.resolve("shop"))).warm();
         runi.run("herd", "init", "shop", "--empty").exits(0);
-        write("Payment.java", PAYMENT);
-        write("payments.dsl", SCENARIO);
-        write("payments.csv", "payment_id,currency,amount,iban\na,EUR,5.00,DE1\nb,,x,DE2\n");
+        runi.write("Payment.java", PAYMENT);
+        runi.write("payments.dsl", SCENARIO);
+        runi.write("payments.csv", "payment_id,currency,amount,iban\na,EUR,5.00,DE1\nb,,x,DE2\n");
         runi.run("compile", "--scenario", "payments.dsl", "--out", "payments.jar").exits(0);
     }
 
@@ -77,7 +73,7 @@ final class ContractVersionsIT {
     @Test
     void aChangeIsShownAndAWeakerMaskNeedsASecondPerson() throws IOException {
         workspace();
-        write("New.java", PAYMENT.replace("1.0.0", "1.0.1").replace(", \"CHF\"", ""));
+        runi.write("New.java", PAYMENT.replace("1.0.0", "1.0.1").replace(", \"CHF\"", ""));
         JsonNode diff =
                 runi.run("contract", "diff", "payment", "New.java", "--json").exits(1).json();
         assertThat(diff.path("direction").asText()).isEqualTo("forward");
@@ -94,9 +90,9 @@ final class ContractVersionsIT {
                 .path("proofs")
                 .forEach(it -> assertThat(it.path("rules").isArray()).isTrue());
 
-        write("shop.policy", POLICY);
+        runi.write("shop.policy", POLICY);
         runi.run("policy", "apply", "shop.policy").exits(0);
-        write(
+        runi.write(
                 "Payment.java",
                 PAYMENT.replace("1.0.0", "2.0.0").replace("@Mask(Masking.REDACT) ", ""));
         String[] compile = {

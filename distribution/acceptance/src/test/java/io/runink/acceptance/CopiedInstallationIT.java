@@ -25,7 +25,7 @@ final class CopiedInstallationIT {
         assertThat(said(copy, Map.of("CI", "true"))).isEmpty();
         assertThat(said(copy, Map.of("CI", ""))).contains("optimizing startup time");
         assertThat(said(copy, Map.of("CI", ""))).isEmpty();
-        await(copy.resolve("asked"));
+        Waits.await().until(() -> Files.exists(copy.resolve("asked")));
     }
 
     /** Links everything but the launcher, to avoid copying 200 MB. */
@@ -47,14 +47,6 @@ final class CopiedInstallationIT {
         Files.writeString(prepare, "#!/bin/sh\n: >\"${0%/bin/prepare}/asked\"\n");
         assertThat(prepare.toFile().setExecutable(true)).isTrue();
         return copy;
-    }
-
-    private static void await(Path file) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!Files.exists(file) && System.nanoTime() < end) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
-        assertThat(file).exists();
     }
 
     private String said(Path installation, Map<String, String> environment)

@@ -90,7 +90,8 @@ final class DatabaseReplicationIT {
                                 "127.0.0.1:" + ObjectStore.shared().port()));
         runi.write(
                 "herd/dev.herd",
-                "id = \"dev\"\n[policy]\nisolation = \"%s\"\n".formatted(FiveCommandsTest.level()));
+                "id = \"dev\"\n[policy]\nreuse-slices = true\nisolation = \"%s\"\n"
+                        .formatted(FiveCommandsTest.level()));
         runi.run("server", "start").exits(0);
         runi.given("replicator").run("secrets", "put", "database").exits(0);
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /**
  * A server with its own home for one test class. Unlike with {@link SharedServer}, tests may
- * install plugins and add engines.
+ * install plugins, apply policies and change settings.
  */
 final class DedicatedServer implements AutoCloseable {
 
@@ -13,7 +13,14 @@ final class DedicatedServer implements AutoCloseable {
     /** Starts the server with the directory and environment of {@code runi}. */
     DedicatedServer(Runi runi) {
         this.runi = runi;
-        runi.run("server", "start").exits(0);
+        start(runi);
+    }
+
+    /** Starts a server. The engine processes that it starts inherit the test JVM options. */
+    static void start(Runi runi) {
+        String options = runi.environment().getOrDefault("JDK_JAVA_OPTIONS", "");
+        runi.with("JDK_JAVA_OPTIONS", options + " " + Runi.PACE).run("server", "start").exits(0);
+        runi.without("JDK_JAVA_OPTIONS");
     }
 
     /** Returns a {@code runi} in the test's directory that uses this server. */

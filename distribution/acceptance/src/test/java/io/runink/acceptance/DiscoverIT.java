@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +23,7 @@ final class DiscoverIT {
 
     @BeforeEach
     void prepare() throws Exception {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
         tables = TradeTables.in(runi);
         tables.server.execute(
                 "DROP TABLE IF EXISTS people",
@@ -45,13 +43,8 @@ final class DiscoverIT {
                         + " generate_series(1, 300) i");
     }
 
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
     private Runi.Result run(String... words) {
-        return runi.run(Trade.concat(LOGIN, words));
+        return tables.herd.run(Trade.concat(LOGIN, words));
     }
 
     @Test
@@ -102,7 +95,7 @@ final class DiscoverIT {
 
     @Test
     void saysWhatTheHerdHasToGrant() throws Exception {
-        tables.herd("hosts = []");
+        tables.herd.grant("hosts").apply();
         Runi.Result result = run("discover", tables.server.address(""));
         assertThat(result.exits(4).err())
                 .contains("RNK-PLAN-008", "add hosts = [\"localhost:" + tables.server.port());

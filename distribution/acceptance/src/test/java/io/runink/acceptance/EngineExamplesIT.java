@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +113,6 @@ final class EngineExamplesIT {
         "weather, out, --scenario features/stations.dsl",
         "medallion, lake, --scenario features/shop.dsl"
     })
-    @Tag("long")
     void anExampleWritesTheSameFiles(String example, String folder, String arguments)
             throws IOException {
         Runi runi = workspace(example, example);

@@ -5,19 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that an engine produces the same results as the node for any number of parts. */
@@ -165,7 +166,6 @@ final class EngineIT {
 
     /** Uses one cluster for all checks, because it is slow to start. */
     @Test
-    @EnabledIfSystemProperty(named = "runink.long", matches = "true")
     void aSparkClusterGivesTheSameAndCommitsOnceWhenAnExecutorDies() throws Exception {
         csv();
         Map<String, Object> here = outcome("from-csv", "out/orders.csv");
@@ -185,28 +185,21 @@ final class EngineIT {
             JsonNode found = runi.run("doctor", "--on", "parts", "--json").exits(0).json();
             assertThat(found.toString()).contains("Apache Spark").contains("all machines");
 
-            Thread killer = Thread.ofPlatform().daemon().start(() -> killOneOf(cluster));
+            Future<Boolean> killed = CompletableFuture.supplyAsync(() -> killOneOf(cluster));
             assertThat(outcome("from-csv", "out/orders.csv", "--on", "parts")).isEqualTo(here);
-            killer.join();
+            assertThat(killed.get()).as("an executor was killed").isTrue();
         }
     }
 
     /** Kills the first executor as soon as it starts writing. */
-    private void killOneOf(SparkCluster cluster) {
+    private boolean killOneOf(SparkCluster cluster) {
         Path staging = temporary.resolve("staging");
-        for (int tries = 0; tries < 1_200; tries++) {
-            try (Stream<Path> files = Files.walk(staging)) {
-                if (files.anyMatch(it -> it.toString().contains("/edge-"))) {
-                    cluster.executors().stream()
-                            .findFirst()
-                            .ifPresent(ProcessHandle::destroyForcibly);
-                    return;
-                }
-            } catch (IOException | UncheckedIOException e) {
-                // A directory was deleted during the scan.
-            }
-            LockSupport.parkNanos(50_000_000);
-        }
+        Waits.await()
+                .pollInterval(Duration.ofMillis(50))
+                .until(() ->
+                        LiveDirectory.entries(staging).stream()
+                                .anyMatch(it -> it.toString().contains("/edge-")));
+        return cluster.executors().getFirst().destroyForcibly();
     }
 
     @Test
@@ -275,7 +268,7 @@ final class EngineIT {
         assertThat(run.path("status").asText()).isEqualTo("completed");
         assertThat(run.at("/report/steps").findValuesAsText("slice")).contains("engine-parts");
 
-        EnginePipelines.grant(runi, "");
+        EnginePipelines.grant(runi);
         runi.run("fire", "loaded", "--key", "tuesday").exits(0);
         assertThat(decided("refused").path("detail").asText()).contains("RNK-PLAN-020");
         assertThat(runi.run(deploy).exits(4).codes()).containsExactly("RNK-PLAN-020");
@@ -283,16 +276,18 @@ final class EngineIT {
 
     /** Waits for the decision on one of the deployment's scheduled times. */
     private JsonNode decided(String reason) {
-        for (int tries = 0; tries < 100; tries++) {
-            JsonNode shown = runi.run("deployments", "show", "orders", "--json").exits(0).json();
-            for (JsonNode one : shown.path("latest")) {
-                if (one.path("reason").asText().equals(reason)) {
-                    return one;
-                }
-            }
-            LockSupport.parkNanos(200_000_000);
-        }
-        throw new AssertionError("no moment was " + reason);
+        return Waits.await()
+                .until(
+                        () ->
+                                runi.run("deployments", "show", "orders", "--json")
+                                        .exits(0)
+                                        .json()
+                                        .path("latest")
+                                        .valueStream()
+                                        .filter(it -> it.path("reason").asText().equals(reason))
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     @Test
@@ -316,7 +311,7 @@ final class EngineIT {
         runi.run("explain", "--scenario", "orders.dsl", "--name", "from-csv", "--on", "x").exits(3);
         runi.run("engine", "add", "parts", "local", "--staging", "here").exits(2);
         engine(0);
-        EnginePipelines.grant(runi, "");
+        EnginePipelines.grant(runi);
         assertThat(runi.run(run).exits(4).codes()).containsExactly("RNK-PLAN-020");
 
         assertThat(runi.run("engine", "list").exits(0).out()).contains("local:3");

@@ -59,7 +59,7 @@ final class EngineKillIT {
     @BeforeAll
     static void prepare() throws Exception {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        DedicatedServer.start(runi);
         runi = EnginePipelines.in(runi);
         EnginePipelines.csv(runi);
         String[] compile = {
@@ -134,7 +134,7 @@ final class EngineKillIT {
         boolean killed = kill(victim, command, random);
         Runi.Result result = runi.result(command);
         if (victim == Victim.SERVER && killed) {
-            runi.run("server", "start").exits(0);
+            DedicatedServer.start(runi);
         }
         List<String> statuses = newRuns();
 
@@ -201,23 +201,14 @@ final class EngineKillIT {
     }
 
     /** Waits for all new runs and returns their outcomes. */
-    private static List<String> newRuns() throws InterruptedException {
-        for (int i = 0; i < 150; i++) {
-            List<String> statuses = new ArrayList<>();
-            List<String> runs = new ArrayList<>();
-            for (JsonNode run : runi.run("runs", "list", "--json").exits(0).json().path("runs")) {
-                if (!known.contains(run.path("run").asText())) {
-                    runs.add(run.path("run").asText());
-                    statuses.add(run.path("status").asText());
-                }
+    private static List<String> newRuns() {
+        List<String> statuses = new ArrayList<>();
+        for (JsonNode run : runi.endedRuns()) {
+            if (known.add(run.path("run").asText())) {
+                statuses.add(run.path("status").asText());
             }
-            if (List.of("completed", "failed").containsAll(statuses)) {
-                known.addAll(runs);
-                return statuses;
-            }
-            Thread.sleep(200);
         }
-        throw new AssertionError("a run does not end");
+        return statuses;
     }
 
     /** Also deletes a killed server's staging files, as an operator may. */

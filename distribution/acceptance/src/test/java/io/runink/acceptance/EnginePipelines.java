@@ -10,13 +10,6 @@ final class EnginePipelines {
 
     static final int ROWS = 5_000;
 
-    static final String HERD =
-            """
-            id = "shop"
-            [policy]
-            isolation = "process"
-            """;
-
     static final String CONTRACT =
             """
             import io.runink.api.*;
@@ -87,15 +80,14 @@ final class EnginePipelines {
         Path folder = runi.folder();
         Files.writeString(folder.resolve("Order.java"), CONTRACT);
         Files.writeString(folder.resolve("orders.dsl"), SCENARIOS);
-        grant(runi, "[grants]\nengines = [\"parts\"]\n");
+        grant(runi, "parts");
         Files.createDirectory(folder.resolve("in"));
         return runi;
     }
 
-    /** Applies the herd with these grants. */
-    static void grant(Runi runi, String grants) throws IOException {
-        Files.writeString(runi.folder().resolve("herd.toml"), HERD + grants);
-        runi.run("herd", "apply", "herd.toml").exits(0);
+    /** Applies the herd with the grants of these engines. */
+    static void grant(Runi runi, String... engines) throws IOException {
+        TestHerd.named("shop", runi).isolation("process").grant("engines", engines).apply();
     }
 
     /** Writes near and distant duplicate keys, multi-line notes and malformed rows. */

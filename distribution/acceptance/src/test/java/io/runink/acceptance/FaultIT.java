@@ -201,7 +201,7 @@ final class FaultIT {
             startServer();
             assertThat(Footprint.leaves(server)).as("cgroups of the killed agent").isEmpty();
         }
-        eventually(FaultIT::unended);
+        runi.endedRuns();
         settled(before);
         return new Outcome(victim != 0, result.exit(), newRuns());
     }
@@ -314,14 +314,6 @@ final class FaultIT {
         }
         // Do not check again: the server may start its next slice at any time.
         assertThat(left).isEmpty();
-    }
-
-    /** Returns the waiting and running runs. */
-    private static List<String> unended() {
-        JsonNode listed = runi.run("runs", "list", "--json").exits(0).json().path("runs");
-        List<String> statuses = new ArrayList<>(listed.findValuesAsText("status"));
-        statuses.removeAll(List.of("completed", "failed"));
-        return statuses;
     }
 
     /** Returns the outcomes of new runs, oldest first. */

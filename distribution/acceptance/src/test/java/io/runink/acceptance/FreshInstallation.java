@@ -65,8 +65,11 @@ final class FreshInstallation {
                 tools + ":" + System.getenv("PATH"),
                 "JAVA_HOME",
                 System.getProperty("java.home"),
-                "MAVEN_OPTS",
+                // As in a terminal, a kernel stays warm between commands.
+                "CI",
                 "",
+                "MAVEN_OPTS",
+                Runi.PACE,
                 "MAVEN_ARGS",
                 "");
     }

@@ -60,18 +60,12 @@ final class HerdDemandIT {
     @BeforeEach
     void register() throws IOException {
         runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
-        write("Ward.java", CONTRACT);
-        write("ward.dsl", SCENARIOS);
-        write("patients.csv", "bed,name\n1,Alice\n");
-        write("herd/ward.herd", HERD);
+        runi.write("Ward.java", CONTRACT);
+        runi.write("ward.dsl", SCENARIOS);
+        runi.write("patients.csv", "bed,name\n1,Alice\n");
+        runi.write("herd/ward.herd", HERD);
         runi.run("herd", "apply", "herd/ward.herd").exits(0);
-        write("herd/ward.herd", HERD.replace("masked", "clear"));
-    }
-
-    private void write(String name, String text) throws IOException {
-        Path file = runi.folder().resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        runi.write("herd/ward.herd", HERD.replace("masked", "clear"));
     }
 
     @Test

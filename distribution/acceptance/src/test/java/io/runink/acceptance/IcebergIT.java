@@ -8,20 +8,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.runink.connector.iceberg.CatalogServer;
 import io.runink.connector.s3.ObjectStore;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests catalog tables from slices that have only the herd's grants. */
-@Tag("long")
 final class IcebergIT {
 
     private static final String CONTRACT =
@@ -48,28 +46,17 @@ final class IcebergIT {
                                     SALE,
                                     PartitionSpec.builderFor(SALE).month("day").build(),
                                     Map.of()));
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.run("herd", "init", "sales", "--empty").exits(0);
-        write(
-                "sales.herd",
-                """
-                id = "sales"
-                [policy]
-                isolation = "%s"
-                [grants]
-                hosts = ["%s", "%s"]
-                """
-                        .formatted(
-                                FiveCommandsTest.level(),
-                                address.replaceFirst("iceberg://([^/]*)/.*", "$1"),
-                                store));
-        runi.run("herd", "apply", "sales.herd").exits(0);
-        write("contracts/Sale.java", CONTRACT);
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", URI.create(address).getAuthority(), store)
+                        .apply();
+        runi = herd.runi();
+        runi.write("contracts/Sale.java", CONTRACT);
         String options = "tls=\"off\", store=\"%s\", hosts=[\"%s\"]".formatted(store, store);
         scenario(
                 "write",
@@ -83,7 +70,7 @@ final class IcebergIT {
     }
 
     private void scenario(String name, String source, String sink) throws IOException {
-        write(
+        runi.write(
                 name + ".dsl",
                 """
                 @contract("contracts/Sale.java")
@@ -96,28 +83,17 @@ final class IcebergIT {
                         .formatted(name, source, sink));
     }
 
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
-    }
-
     private JsonNode run(String scenario) {
-        return runi.run("run", "--scenario", scenario + ".dsl", "--json").exits(0).json();
+        return herd.complete(scenario + ".dsl");
     }
 
     private Runi.Result look(String command, String where) {
-        return runi.run(
+        return herd.run(
                 command, where, "--option", "tls=off", "--option", "store=" + store, "--json");
     }
 
     private void sales(String version, String columns, String rows) throws IOException {
-        write(
+        runi.write(
                 "contracts/Sale.java",
                 """
                 import io.runink.api.*;
@@ -125,7 +101,7 @@ final class IcebergIT {
                 record Sale(%s) {}
                 """
                         .formatted(version, columns));
-        write("in.csv", rows);
+        runi.write("in.csv", rows);
     }
 
     @Test
@@ -145,7 +121,7 @@ final class IcebergIT {
         run("write");
         sales("1.1.0", "@Required long id, Integer n, String note", "id,n,note\n1,x,\n2,7,a\n");
 
-        JsonNode held = runi.run("run", "--scenario", "write.dsl", "--json").json();
+        JsonNode held = herd.run("run", "--scenario", "write.dsl", "--json").json();
 
         assertThat(held.path("status").asText()).as("%s", held).isEqualTo("held");
         String id = held.path("run").asText();
@@ -158,9 +134,9 @@ final class IcebergIT {
 
     @Test
     void eachRunIsASnapshotThatOthersRead() throws IOException {
-        write("in.csv", "id,day\n1,2026-01-31\n2,2026-02-01\n");
+        runi.write("in.csv", "id,day\n1,2026-01-31\n2,2026-02-01\n");
         run("write");
-        write("in.csv", "id,day\n2,2026-03-01\n3,\n");
+        runi.write("in.csv", "id,day\n2,2026-03-01\n3,\n");
         run("write");
 
         assertThat(run("read").at("/rows/written").asLong()).isEqualTo(3);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,18 +25,8 @@ final class InboxIT {
     @BeforeAll
     static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.write(
-                "inbox.herd",
-                """
-                id = "inbox"
-                [policy]
-                isolation = "%s"
-                [grants]
-                engines = ["parts"]
-                """
-                        .formatted(FiveCommandsTest.level()));
-        runi.run("herd", "apply", "inbox.herd").exits(0);
+        DedicatedServer.start(runi);
+        TestHerd.named("inbox", runi).grant("engines", "parts").apply();
         runi.write(
                 "Item.java",
                 """
@@ -102,7 +91,6 @@ final class InboxIT {
     }
 
     @Test
-    @Tag("long")
     void anEngineReadsOnlyTheNewFiles() throws IOException {
         String staging = temporary.resolve("staging").toString();
         runi.run("engine", "add", "parts", "local:2", "--staging", staging).exits(0);

@@ -30,18 +30,11 @@ final class JdbcIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.run("server", "start").exits(0);
         Trade.workspace(runi);
-        write("ca.pem", server.ca());
-        Path password = write("secrets/my-data-herd/database", MariadbServer.PASSWORD);
+        runi.write("ca.pem", server.ca());
+        Path password = runi.write("secrets/my-data-herd/database", MariadbServer.PASSWORD);
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
         String host = URI.create(server.address("mariadb", "")).getAuthority();
-        write(
-                "tables.herd",
-                "id = \"my-data-herd\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\nhosts = [\""
-                        + host
-                        + "\"]\n");
-        runi.run("herd", "apply", "tables.herd").exits(0);
+        TestHerd.named("my-data-herd", runi).grant("hosts", host).apply();
         server.execute(
                 "CREATE OR REPLACE TABLE people (id int PRIMARY KEY, email varchar(80) NOT NULL,"
                         + " paid decimal(9,2), joined timestamp(6) NOT NULL)",
@@ -54,12 +47,6 @@ final class JdbcIT {
     @AfterEach
     void stop() {
         runi.run("server", "stop");
-    }
-
-    private Path write(String file, String text) throws Exception {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        return Files.writeString(path, text);
     }
 
     static String driver() throws Exception {
@@ -85,7 +72,7 @@ final class JdbcIT {
         runi.run(Trade.concat(LOGIN, "new", people)).exits(0);
         String login =
                 "user=\"%s\", secrets=[\"database\"], ca=\"ca.pem\"".formatted(MariadbServer.USER);
-        write(
+        runi.write(
                 "features/copies.dsl",
                 """
                 Feature: People

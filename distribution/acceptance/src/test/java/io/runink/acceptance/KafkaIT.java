@@ -12,9 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +32,6 @@ final class KafkaIT {
 
     private static final String SCENARIO =
             """
-            @herd("shop")
             @contract("contracts/Order.java")
             Feature: Orders
 
@@ -48,42 +45,24 @@ final class KafkaIT {
 
     @TempDir Path temporary;
 
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        write(
-                "shop.herd",
-                """
-                id = "shop"
-                [policy]
-                isolation = "%s"
-                [grants]
-                hosts = ["127.0.0.1:%d"]
-                """
-                        .formatted(FiveCommandsTest.level(), server.port()));
-        runi.run("herd", "apply", "shop.herd").exits(0);
-    }
-
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text, StandardCharsets.UTF_8);
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", "127.0.0.1:" + server.port())
+                        .apply();
+        runi = herd.runi();
     }
 
     @Test
     void eachRunTakesWhatCameSinceTheLast() throws Exception {
         server.create("orders", 2);
         server.create("checked", 2);
-        write("contracts/Order.java", CONTRACT);
-        write(
+        runi.write("contracts/Order.java", CONTRACT);
+        runi.write(
                 "features/orders.dsl",
                 SCENARIO.replace("SERVER", server.address("").replaceFirst("/$", "")));
         server.send("orders", "{\"id\":1,\"total\":9.50}", "{\"id\":2,\"total\":0}", "{\"id\":");
@@ -102,7 +81,7 @@ final class KafkaIT {
     }
 
     private JsonNode run() {
-        return runi.run("run", "--scenario", "features/orders.dsl", "--json").exits(0).json();
+        return herd.complete("features/orders.dsl");
     }
 
     /** Avro loads services itself, which a module must declare. */
@@ -128,16 +107,12 @@ final class KafkaIT {
         registry.start();
         try {
             String host = "127.0.0.1:" + registry.getAddress().getPort();
-            write(
-                    "shop.herd",
-                    Files.readString(runi.folder().resolve("shop.herd"))
-                            .replace("hosts = [", "hosts = [\"" + host + "\", "));
-            runi.run("herd", "apply", "shop.herd").exits(0);
+            herd.grant("hosts", "127.0.0.1:" + server.port(), host).apply();
             server.create("packed", 1);
             // The schema ID, an id of 7, and 2 bytes that encode 9.50.
             server.send("packed", 0, null, new byte[] {0, 0, 0, 0, 1, 14, 4, 3, (byte) 0xB6});
-            write("contracts/Order.java", CONTRACT);
-            write(
+            runi.write("contracts/Order.java", CONTRACT);
+            runi.write(
                     "features/packed.dsl",
                     SCENARIO.replaceFirst("@sink.*", "@sink(\"json://out/orders.json\")")
                             .replace(
@@ -148,7 +123,7 @@ final class KafkaIT {
                                             + "\", hosts=[\""
                                             + host
                                             + "\"]"));
-            runi.run("run", "--scenario", "features/packed.dsl", "--json").exits(0);
+            herd.run("run", "--scenario", "features/packed.dsl", "--json").exits(0);
             assertThat(runi.folder().resolve("out/orders.json"))
                     .content()
                     .isEqualTo("{\"id\":7,\"total\":9.50}\n");
@@ -159,14 +134,13 @@ final class KafkaIT {
 
     /** Compression codecs unpack native libraries, which a slice must allow. */
     @Test
-    @Tag("long")
     void aTopicThatNobodyDescribedBecomesAPipeline() throws Exception {
         for (String codec : List.of("gzip", "snappy", "lz4", "zstd")) {
             String topic = "packed-" + codec;
             server.create(topic, 1, "compression.type=" + codec);
             server.send(topic, "{\"id\":1,\"paid\":1.5}", "{\"id\":2,\"tags\":[\"a\"]}");
             assertThat(
-                            runi.run("head", server.address(topic), "--option", "tls=off")
+                            herd.run("head", server.address(topic), "--option", "tls=off")
                                     .exits(0)
                                     .out())
                     .as(codec)
@@ -174,7 +148,7 @@ final class KafkaIT {
         }
         String address = server.address("packed-zstd");
         assertThat(
-                        runi.run("discover", address, "--option", "tls=off", "--contract")
+                        herd.run("discover", address, "--option", "tls=off", "--contract")
                                 .exits(0)
                                 .out())
                 .contains("sampled its first rows")

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a pipeline with every keyed step writes the same files on an engine. */
@@ -51,25 +49,18 @@ final class KeyedEngineIT {
 
     @TempDir Path temporary;
 
+    private TestHerd herd;
     private Runi runi;
 
     /** Half of the orders belong to one customer; some have no customer or an unknown one. */
     @BeforeEach
     void prepare() throws IOException {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        runi = new Runi(folder);
+        herd = TestHerd.in(folder).isolation("process").grant("engines", "parts").apply();
+        runi = herd.runi();
         Files.writeString(folder.resolve("Order.java"), CONTRACT);
         Files.writeString(folder.resolve("orders.dsl"), SCENARIOS);
-        Files.writeString(
-                folder.resolve("herd.toml"),
-                """
-                id = "shop"
-                [policy]
-                isolation = "process"
-                [grants]
-                engines = ["parts"]
-                """);
-        runi.run("herd", "apply", "herd.toml").exits(0);
+
         Random random = new Random(11);
         StringBuilder customers = new StringBuilder("customer,region\n");
         for (int i = 0; i < 200; i++) {
@@ -91,12 +82,7 @@ final class KeyedEngineIT {
 
     /** Returns a run's report and output, without run-specific values. */
     private Map<String, Object> outcome(String... more) throws IOException {
-        String[] command = {
-            "run", "--scenario", "orders.dsl", "--name", "regions", "--herd", "shop", "--json"
-        };
-        String[] all = java.util.Arrays.copyOf(command, command.length + more.length);
-        System.arraycopy(more, 0, all, command.length, more.length);
-        JsonNode report = runi.run(all).exits(0).json();
+        JsonNode report = herd.complete("orders.dsl", Trade.concat(more, "--name", "regions"));
         Map<String, Object> outcome = new TreeMap<>();
         outcome.put("rows", report.path("rows"));
         outcome.put("byRule", report.at("/dlq/byRule"));
@@ -114,7 +100,6 @@ final class KeyedEngineIT {
     }
 
     @Test
-    @Tag("long")
     void stepsOverKeysWriteTheSameFilesOnAnEngine() throws IOException {
         Map<String, Object> here = outcome();
         // An order of an unknown customer, and a region of known customers.
@@ -126,14 +111,12 @@ final class KeyedEngineIT {
         assertThat(outcome("--on", "parts")).isEqualTo(here);
 
         String plan =
-                runi.run(
+                herd.run(
                                 "explain",
                                 "--scenario",
                                 "orders.dsl",
                                 "--name",
                                 "regions",
-                                "--herd",
-                                "shop",
                                 "--on",
                                 "parts")
                         .exits(0)
@@ -145,7 +128,6 @@ final class KeyedEngineIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "runink.long", matches = "true")
     void aSparkClusterWritesTheSameFilesToo() throws Exception {
         Map<String, Object> here = outcome();
         try (SparkCluster cluster = new SparkCluster(temporary.resolve("spark"))) {

@@ -9,12 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A workspace that joins and masks orders from an object store, and trusts the engine 'big'. */
-final class LakePipelines implements AutoCloseable {
+final class LakePipelines {
 
-    static final String STORE_KEY = "store-key-5f1c9a70d2";
+    static final String STORE_KEY = ObjectStore.SECRET;
     static final String MASK_KEY = "mask-key-8b3e6d41c7a95e02";
     static final int ROWS = 4_000;
 
@@ -46,36 +45,19 @@ final class LakePipelines implements AutoCloseable {
     /** The outputs of a run. Rejected rows are unordered. */
     record Published(JsonNode counts, JsonNode balance, List<?> rows, List<String> rejected) {}
 
-    LakePipelines(Runi runi, String... hosts) throws IOException {
-        this.runi = runi;
-        runi.run("server", "start").exits(0);
-        runi.write(
-                "herd/shop.herd",
-                """
-                id = "shop"
-
-                [policy]
-                isolation = "%s"
-
-                [grants]
-                engines = ["big"]
-                trusted-engines = ["big"]
-                hosts = %s
-                """
-                        .formatted(
-                                FiveCommandsTest.level(),
-                                Stream.of(hosts).map(it -> '"' + it + '"').toList()));
-        runi.run("herd", "apply", "herd/shop.herd").exits(0);
+    LakePipelines(TestHerd herd, String... hosts) throws IOException {
+        this.runi = herd.runi();
+        herd.grant("engines", "big").grant("trusted-engines", "big").grant("hosts", hosts).apply();
         runi.write(
                 "environments/dev.toml",
                 """
-                herd = "shop"
+                herd = "%4$s"
 
                 [connections.lake]
                 address = "s3://lake/%1$s"
                 endpoint = "%2$s"
                 tls = "off"
-                user = "ID"
+                user = "%5$s"
                 secrets = ["lake"]
 
                 [connections.tables]
@@ -83,13 +65,18 @@ final class LakePipelines implements AutoCloseable {
                 tls = "off"
                 store = "%2$s"
                 hosts = ["%2$s"]
-                user = "ID"
+                user = "%5$s"
                 store-secret = "lake"
                 secrets = ["lake"]
                 """
-                        .formatted(prefix, "127.0.0.1:" + store.port(), catalog.address("")));
-        runi.given(STORE_KEY).run("secrets", "put", "lake").exits(0);
-        runi.given(MASK_KEY).run("secrets", "put", "mask").exits(0);
+                        .formatted(
+                                prefix,
+                                "127.0.0.1:" + store.port(),
+                                catalog.address(""),
+                                herd.name(),
+                                ObjectStore.USER));
+        herd.secret("lake", STORE_KEY);
+        herd.secret("mask", MASK_KEY);
         runi.write("Shop.java", CONTRACTS);
         store.put(prefix + "/orders/a.csv", orders(0, ROWS - 500));
         store.put(prefix + "/orders/b.csv", orders(ROWS - 510, 500));
@@ -202,10 +189,5 @@ final class LakePipelines implements AutoCloseable {
 
     List<String> dataFiles(String table) {
         return store.keys("warehouse/sales/" + table + "/data/");
-    }
-
-    @Override
-    public void close() {
-        runi.run("server", "stop");
     }
 }

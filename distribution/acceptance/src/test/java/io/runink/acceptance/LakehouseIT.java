@@ -9,7 +9,6 @@ import io.runink.connector.iceberg.CatalogServer;
 import io.runink.connector.kafka.KafkaServer;
 import io.runink.connector.postgres.PostgresServer;
 import io.runink.connector.s3.ObjectStore;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Map;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,33 +43,27 @@ final class LakehouseIT {
 
     @BeforeEach
     void prepare() throws Exception {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
         kafka.create("orders-of-lakehouse", 1);
         database.execute(
                 "DROP TABLE IF EXISTS customers",
                 "CREATE TABLE customers (customer text PRIMARY KEY, country text NOT NULL)",
                 "INSERT INTO customers VALUES ('a', 'DE'), ('b', 'CH')");
-        write("certs/ca.pem", database.ca());
-        write("Sales.java", ManualPage.block(PAGE, "java"));
-        write("sales.dsl", here(ManualPage.block(PAGE, "gherkin")));
+        runi.write("certs/ca.pem", database.ca());
+        runi.write("Sales.java", ManualPage.block(PAGE, "java"));
+        runi.write("sales.dsl", here(ManualPage.block(PAGE, "gherkin")));
         String hosts =
                 "hosts = [\"127.0.0.1:%d\", \"localhost:%d\", \"%s\", \"%s\"]"
                         .formatted(kafka.port(), database.port(), host(catalogue), store);
-        write(
+        runi.write(
                 "shop.herd",
                 ManualPage.block(PAGE, "toml").replaceFirst("hosts = .*", hosts)
-                        + "[policy]\nisolation = \""
+                        + "[policy]\nreuse-slices = true\nisolation = \""
                         + FiveCommandsTest.level()
                         + "\"\n");
         runi.run("herd", "apply", "shop.herd").exits(0);
         runi.given(PostgresServer.PASSWORD).run("secrets", "put", "shop-db", "--herd", "shop");
         runi.given("a token").run("secrets", "put", "catalog", "--herd", "shop").exits(0);
-    }
-
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
     }
 
     private static String host(CatalogServer catalogue) {
@@ -94,12 +86,6 @@ final class LakehouseIT {
                                 + store
                                 + "\"")
                 .replace("s3.example.org", store);
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
     }
 
     private JsonNode run() {

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that after any change to commands, kernels, builds, settings or homes, exactly one
  * up-to-date kernel responds and none is leaked. {@link WarmKernelIT} covers a single build.
  */
-@Tag("long")
 final class LeftKernelIT {
 
     /** A kernel checks its own state every ten seconds. */

@@ -146,7 +146,7 @@ final class LibraryNetworkIT {
         runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
         granted = server(Runi.root() ? lowPort() : 0, "granted");
         other = server(0, "other");
-        write(
+        runi.write(
                 "Lines.java",
                 """
                 import io.runink.api.Contract;
@@ -191,10 +191,6 @@ final class LibraryNetworkIT {
         throw new IOException("no free port below 1024");
     }
 
-    private void write(String file, String text) throws IOException {
-        Files.writeString(runi.folder().resolve(file), text);
-    }
-
     private Runi.Result run(String level, List<String> hosts, String... lines) throws IOException {
         compile(level, hosts, lines);
         return runi.run("run", "--dag", "web.jar", "--isolation", level, "--json").exits(0);
@@ -202,13 +198,13 @@ final class LibraryNetworkIT {
 
     private void compile(String level, List<String> hosts, String... lines) throws IOException {
         String quoted = "[\"" + String.join("\", \"", hosts) + "\"]";
-        write("lines.txt", String.join("\n", lines));
-        write(
+        runi.write("lines.txt", String.join("\n", lines));
+        runi.write(
                 "outgoing.herd",
                 "id = \"outgoing\"\n[policy]\nisolation = \"LEVEL\"\n[grants]\nhosts = HOSTS\n"
                         .replace("LEVEL", level)
                         .replace("HOSTS", quoted));
-        write(
+        runi.write(
                 "web.dsl",
                 """
                 Feature: Web

@@ -7,12 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A million rows (three with {@code -Plong}): every one accounted for, in bounded memory. */
-@Tag("long")
+/** Accounts for 300,000 rows, or three million with {@code -Plong}, in bounded memory. */
 final class ManyRowsIT {
 
     @TempDir Path temporary;

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,14 +131,15 @@ final class NetworkIT {
     @BeforeEach
     void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        DedicatedServer.start(runi);
         server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         declared = "127.0.0.1:" + server.getLocalPort();
         Thread.ofPlatform().daemon().name("shouting").start(this::shout);
-        write("contracts/Hosts.java", CONTRACTS);
-        write("scripts/greet.py", PROGRAM);
+        runi.write("contracts/Hosts.java", CONTRACTS);
+        runi.write("scripts/greet.py", PROGRAM);
         // The second is the same host under an undeclared name.
-        write("hosts.txt", declared + "\nlocalhost:" + server.getLocalPort());
-        write(
+        runi.write("hosts.txt", declared + "\nlocalhost:" + server.getLocalPort());
+        runi.write(
                 "features/hosts.dsl",
                 """
                 Feature: Hosts
@@ -157,6 +157,7 @@ final class NetworkIT {
     @AfterEach
     void close() throws IOException {
         server.close();
+        runi.run("server", "stop");
     }
 
     /** Echoes one line per connection in uppercase. */
@@ -179,20 +180,8 @@ final class NetworkIT {
         }
     }
 
-    private Path write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        return Files.writeString(path, text);
-    }
-
-    private void herd(String grants) throws IOException {
-        write(
-                "outgoing.herd",
-                "id = \"outgoing\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\ncommands = [\"python3\"]\n"
-                        + grants);
-        runi.run("herd", "apply", "outgoing.herd").exits(0);
+    private void grant(String host) throws IOException {
+        TestHerd.named("outgoing", runi).grant("commands", "python3").grant("hosts", host).apply();
     }
 
     private Path connector() throws IOException {
@@ -243,7 +232,7 @@ final class NetworkIT {
 
     @Test
     void whatIsGrantedPassesAndTheRestIsRefusedAndTold() throws IOException {
-        herd("hosts = [\"" + declared + "\"]\n");
+        grant(declared);
 
         JsonNode report = run().exits(0).json();
 
@@ -259,9 +248,8 @@ final class NetworkIT {
     }
 
     @Test
-    @Tag("long")
     void aHostThatTheHerdDoesNotGrantRefusesTheRun() throws IOException {
-        herd("hosts = [\"db.example.org:5432\"]\n");
+        grant("db.example.org:5432");
         Runi.Result result = run().exits(4);
         assertThat(result.codes()).containsExactly("RNK-PLAN-008", "RNK-PLAN-008");
         assertThat(runi.folder().resolve("out")).doesNotExist();

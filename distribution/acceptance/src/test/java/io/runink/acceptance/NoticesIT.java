@@ -3,7 +3,6 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,40 +63,25 @@ final class NoticesIT {
         received.clear();
 
         // Its input does not exist.
-        runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--every", "1m").exits(0);
-        await(1);
+        runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--on-hook", "due").exits(0);
+        runi.run("fire", "due", "--key", "monday").exits(0);
+        Waits.await().until(() -> !received.isEmpty());
         answer = 200;
-        await(2);
+        Waits.await().until(() -> received.size() >= 2);
 
         assertThat(received.getFirst().getValue()).contains("notice.failed", "RNK-CONTROL-003");
         assertThat(received)
                 .extracting(Map.Entry::getKey)
                 .containsOnly(received.getFirst().getKey());
-        assertThat(pending()).isEqualTo("{}");
+        Waits.await().until(this::pending, "{}"::equals);
         runi.run("notices", "ack", "--all").exits(0);
     }
 
-    private String pending() throws InterruptedException {
-        String pending = "";
-        for (int i = 0; i < 20 && !pending.equals("{}"); i++) {
-            TimeUnit.MILLISECONDS.sleep(500);
-            pending =
-                    runi.run("notices", "list", "--json")
-                            .exits(0)
-                            .json()
-                            .path("notices")
-                            .path(0)
-                            .path("pending")
-                            .toString();
-        }
-        return pending;
-    }
-
-    /** The first comes within a minute, the next ten seconds later. */
-    private void await(int requests) throws IOException, InterruptedException {
-        for (int i = 0; i < 400 && received.size() < requests; i++) {
-            TimeUnit.MILLISECONDS.sleep(250);
-        }
-        assertThat(received).hasSizeGreaterThanOrEqualTo(requests);
+    private String pending() {
+        return runi.run("notices", "list", "--json")
+                .exits(0)
+                .json()
+                .at("/notices/0/pending")
+                .toString();
     }
 }

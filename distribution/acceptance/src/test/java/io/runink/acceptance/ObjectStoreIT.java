@@ -7,14 +7,11 @@ import io.runink.connector.s3.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** CSV in partitions of an object store becomes Parquet there, in isolated slices. */
-@Tag("long")
 final class ObjectStoreIT {
 
     private static final String CONTRACT =
@@ -39,49 +36,35 @@ final class ObjectStoreIT {
 
     private final ObjectStore store = ObjectStore.shared();
     private final String endpoint = "127.0.0.1:" + store.port();
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.run("herd", "init", "sales", "--empty").exits(0);
-        write(
-                "sales.herd",
-                "id = \"sales\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\nhosts = [\""
-                        + endpoint
-                        + "\"]\n");
-        runi.run("herd", "apply", "sales.herd").exits(0);
-        runi.given("secret access key\n").run("secrets", "put", "lake").exits(0);
-        write("contracts/Sale.java", CONTRACT);
-        write(
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", endpoint)
+                        .apply();
+        runi = herd.runi();
+        herd.secret("lake", ObjectStore.SECRET + "\n");
+        runi.write("contracts/Sale.java", CONTRACT);
+        runi.write(
                 "sales.dsl",
                 SCENARIO.replace(
                         "STORE",
                         "endpoint=\""
                                 + endpoint
-                                + "\", tls=\"off\", user=\"ID\", secrets=[\"lake\"]"));
-    }
-
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
+                                + "\", tls=\"off\", user=\""
+                                + ObjectStore.USER
+                                + "\", secrets=[\"lake\"]"));
     }
 
     private JsonNode sales() {
-        return runi.run("run", "--scenario", "sales.dsl", "--json").exits(0).json();
+        return herd.complete("sales.dsl");
     }
 
     private Runi.Result look(String command, String... address) {
-        return runi.run(
+        return herd.run(
                 Trade.concat(
                         address,
                         command,
@@ -90,7 +73,7 @@ final class ObjectStoreIT {
                         "--option",
                         "tls=off",
                         "--user",
-                        "ID",
+                        ObjectStore.USER,
                         "--secret",
                         "lake",
                         "--json"));

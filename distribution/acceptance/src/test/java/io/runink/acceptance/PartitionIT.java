@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,22 +54,17 @@ final class PartitionIT {
 
     private final ObjectStore store = ObjectStore.shared();
     private final String endpoint = "127.0.0.1:" + store.port();
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.run("herd", "init", "sales", "--empty").exits(0);
-        runi.write(
-                "sales.herd",
-                "id = \"sales\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\nhosts = [\""
-                        + endpoint
-                        + "\"]\n");
-        runi.run("herd", "apply", "sales.herd").exits(0);
-        runi.given("secret access key\n").run("secrets", "put", "lake").exits(0);
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", endpoint)
+                        .apply();
+        runi = herd.runi();
+        herd.secret("lake", ObjectStore.SECRET + "\n");
         runi.write("contracts/Sale.java", CONTRACT);
         runi.write(
                 "sales.dsl",
@@ -78,19 +72,16 @@ final class PartitionIT {
                         "STORE",
                         "endpoint=\""
                                 + endpoint
-                                + "\", tls=\"off\", user=\"ID\", secrets=[\"lake\"]"));
+                                + "\", tls=\"off\", user=\""
+                                + ObjectStore.USER
+                                + "\", secrets=[\"lake\"]"));
         runi.write(
                 "in/sales.csv",
                 "id,day,region\n1,2026-01-01,a/b\n2,2026-01-02,\n3,2026-01-01,..\n4,2026-01-02,ü\n");
     }
 
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
     private Runi.Result run(String scenario) {
-        return runi.run("run", "--scenario", "sales.dsl", "--name", scenario, "--json");
+        return herd.run("run", "--scenario", "sales.dsl", "--name", scenario, "--json");
     }
 
     /** All files of a folder, hidden ones too. */

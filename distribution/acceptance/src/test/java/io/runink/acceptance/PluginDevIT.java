@@ -2,20 +2,14 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that saving a plugin's source shows the resulting rows. */
-@Tag("long")
 final class PluginDevIT {
-
-    /** Maven's first build on a busy machine; a change takes a second or two. */
-    private static final long SECONDS_MAX = 120;
 
     @TempDir Path temporary;
 
@@ -45,18 +39,14 @@ final class PluginDevIT {
             dev.destroy();
             runi.run("server", "stop").exits(0);
         }
-        assertThat(dev.waitFor(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
+        assertThat(dev.waitFor(2, TimeUnit.MINUTES)).isTrue();
     }
 
-    private static String await(Runi runi, Process dev, String text)
-            throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-        String said = runi.said(dev);
-        while (!said.contains(text)) {
-            assertThat(dev.isAlive() && System.nanoTime() < end).as(said).isTrue();
-            TimeUnit.MILLISECONDS.sleep(50);
-            said = runi.said(dev);
-        }
+    private static String await(Runi runi, Process dev, String text) {
+        String said =
+                Waits.await()
+                        .until(() -> runi.said(dev), it -> it.contains(text) || !dev.isAlive());
+        assertThat(said).contains(text);
         return said;
     }
 }

@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * uses both. {@code -Plong} runs 1,000 rounds with 600,000 rows per run; {@code -Dsoak.rounds} and
  * {@code -Dsoak.rows} override these.
  */
-@Tag("long")
 final class PluginSoakIT {
 
     private static final boolean LONG = Boolean.getBoolean("runink.long");

@@ -144,7 +144,7 @@ final class PostgresIT {
     @Test
     void aHostThatTheHerdDoesNotGrantIsNotReached() throws Exception {
         tables.compile().exits(0);
-        tables.herd("hosts = []");
+        tables.herd.grant("hosts").apply();
         assertThat(tables.run().exits(4).codes()).contains("RNK-PLAN-008");
     }
 }

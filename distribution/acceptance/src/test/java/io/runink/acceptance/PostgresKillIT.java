@@ -2,15 +2,14 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ final class PostgresKillIT {
             runi.result(command);
 
             String what = "trial " + trial + ": " + victim + " killed while " + moment;
-            boolean completed = completed(what);
+            boolean completed = completed();
             assertThat(tables.count("validated_trades")).as(what).isEqualTo(completed ? valid : 0);
             assertThat(Files.exists(runi.folder().resolve(TradeTables.REJECTED)))
                     .as(what)
@@ -119,10 +118,10 @@ final class PostgresKillIT {
         }
     }
 
-    private void await(Process command, Moment moment) throws InterruptedException {
-        for (int i = 0; i < 6_000 && command.isAlive() && !reached(moment); i++) {
-            Thread.sleep(5);
-        }
+    private void await(Process command, Moment moment) {
+        Waits.await()
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> !command.isAlive() || reached(moment));
     }
 
     private boolean reached(Moment moment) {
@@ -156,19 +155,10 @@ final class PostgresKillIT {
     }
 
     /** Whether the last run was completed, once it has ended. */
-    private boolean completed(String what) throws InterruptedException {
+    private boolean completed() {
         if (!server.isAlive()) {
             start();
         }
-        String status = "";
-        for (int i = 0; i < 100; i++) {
-            JsonNode runs = runi.run("runs", "list", "--json").exits(0).json();
-            status = runs.at("/runs/0/status").asText();
-            if (status.equals("completed") || status.equals("failed")) {
-                return status.equals("completed");
-            }
-            TimeUnit.MILLISECONDS.sleep(200);
-        }
-        throw new AssertionError(what + ", and the run stays " + status);
+        return runi.endedRuns().at("/0/status").asText().equals("completed");
     }
 }

@@ -12,19 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests generators, taps and program tasks in their sandboxes. */
 final class ProgramSourceIT {
 
-    private static final String HERD =
-            """
-            id = "programs"
-
-            [quota]
-            slices = 16
-            cpu = 32
-            memory = "8 GiB"
-
-            [grants]
-            commands = ["python3", "sh"]
-            """;
-
     private static final String HEAD =
             """
             @contract("Item.java")
@@ -37,7 +24,7 @@ final class ProgramSourceIT {
 
     ProgramSourceIT(@TempDir Path temporary) throws IOException {
         runi = SharedServer.in(Files.createDirectories(temporary.resolve("workspace")));
-        runi.write("programs.herd", HERD);
+
         runi.write(
                 "Item.java",
                 """
@@ -46,7 +33,7 @@ final class ProgramSourceIT {
                 @Contract(id = "program-item", version = "1.0.0", owner = "desk")
                 record Item(@Required long id) {}
                 """);
-        runi.run("herd", "apply", "programs.herd").exits(0);
+        TestHerd.named("programs", runi).grant("commands", "python3", "sh").apply();
     }
 
     private Runi.Result run() {

@@ -7,12 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the output of {@code runi run --recordings} with the JDK's reader. */
-@Tag("long")
 final class RecordingsIT {
 
     @TempDir Path temporary;

@@ -80,7 +80,7 @@ final class RemoteIT {
 
     private String compiled(String folder) throws IOException {
         write(elsewhere, "copy.dsl", scenario(folder));
-        elsewhere
+        SharedServer.in(elsewhere.folder())
                 .run(
                         "compile",
                         "--scenario",
@@ -168,14 +168,13 @@ final class RemoteIT {
 
     @Test
     void nothingFromElsewhereNamesFilesBeyondTheFolderOfItsHerd() throws IOException {
-        for (String folder :
-                Sample.first(2, List.of("herds/farm/../..", "herds/dairy", "/etc", "data"))) {
+        for (String folder : List.of("herds/farm/../..", "herds/dairy", "/etc", "data")) {
             String dag = compiled(folder);
             assertThat(elsewhere.run("run", "--dag", dag, "--server", url).exits(4).err())
                     .contains("RNK-CLI-017", "expected a path under 'herds/farm'");
         }
         write(elsewhere, "in.csv", "id\n");
-        for (String name : Sample.first(2, List.of("a/../../b", "/x.csv", "../x.csv", ".x"))) {
+        for (String name : List.of("a/../../b", "/x.csv", "../x.csv", ".x")) {
             elsewhere
                     .run("server", "put", "--herd=farm", "--name", name, "in.csv", "--server", url)
                     .exits(2);

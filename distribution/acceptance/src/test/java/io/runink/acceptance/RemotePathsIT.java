@@ -82,8 +82,7 @@ final class RemotePathsIT {
                 URI.create(run("server status --json").json().path("http").asText())
                         .resolve("api/v1/");
         for (String herd : List.of("farm", "dairy")) {
-            runi.write("a.herd", "id = \"" + herd + "\"\n[policy]\nisolation = \"process\"\n");
-            run("herd apply a.herd");
+            TestHerd.named(herd, runi).isolation("process").apply();
         }
         permit("farm", "engineer", List.of("farmer"));
         List<String> names = IntStream.range(0, ADMINISTRATORS).mapToObj(it -> "a" + it).toList();
@@ -175,13 +174,6 @@ final class RemotePathsIT {
                 "../../../" + PRESENT + "/rows");
     }
 
-    /** Returns the absolute path and one other form per parameter, or all with {@code -Plong}. */
-    private List<String> paths(String parameter) {
-        List<String> all = paths();
-        int other = 1 + Math.floorMod(parameter.hashCode(), all.size() - 1);
-        return Sample.LONG ? all : List.of(all.getFirst(), all.get(other));
-    }
-
     @Test
     void theCanariesDetectWhatTheServerOpensForALocalCaller() {
         assertThat(opened.take()).isEmpty();
@@ -204,7 +196,7 @@ final class RemotePathsIT {
         }
 
         assertThat(faults).isEmpty();
-        assertThat(requests - before).isGreaterThan(500 * paths("").size());
+        assertThat(requests - before).isGreaterThan(500 * paths().size());
     }
 
     private void probe(String method, String path, JsonNode operation, List<String> faults) {
@@ -260,7 +252,7 @@ final class RemotePathsIT {
     }
 
     private void probe(String what, Function<String, Response> request, List<String> faults) {
-        for (String path : paths(what)) {
+        for (String path : paths()) {
             Response present = request.apply(path);
             List<String> files = opened.take();
             if (!files.isEmpty()) {

@@ -180,21 +180,9 @@ final class ReplayIT {
             ProcessHandle.of(server).ifPresent(it -> it.onExit().join());
             startServer();
         }
-        ended();
+        // A restarted server resumes a queued run even though no client is waiting.
+        runi.endedRuns();
         judge("-Drunink.replays=" + seed + ": " + whole + " " + slices + " " + result);
-    }
-
-    /** A restarted server resumes a queued run even though no client is waiting. */
-    private static void ended() throws InterruptedException {
-        for (int i = 0; i < 150; i++) {
-            JsonNode listed = runi.run("runs", "list", "--json").exits(0).json().path("runs");
-            List<String> left = new ArrayList<>(listed.findValuesAsText("status"));
-            left.removeAll(List.of("completed", "failed"));
-            if (left.isEmpty()) {
-                return;
-            }
-            Thread.sleep(100);
-        }
     }
 
     /** Every row is accounted for, and so is each run. */

@@ -21,14 +21,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * from any source, so this covers every pair of systems. A row that one system cannot store is
  * rejected only there.
  */
-@Tag("long")
 final class RoundTripIT {
 
     private static final String CONTRACT =
@@ -178,7 +175,9 @@ final class RoundTripIT {
                         + "\"]");
         systems.put(
                 "s3",
-                "s3://lake/trip/rows.parquet\", tls=\"off\", user=\"ID\", secrets=[\"store\"],"
+                "s3://lake/trip/rows.parquet\", tls=\"off\", user=\""
+                        + ObjectStore.USER
+                        + "\", secrets=[\"store\"],"
                         + " endpoint=\""
                         + s3
                         + "\"");
@@ -190,40 +189,23 @@ final class RoundTripIT {
                         + "\"");
         systems.put("webhook", service.address() + "\", tls=\"off\"");
         herd(s3);
-        write("contracts/Extreme.java", CONTRACT);
+        runi.write("contracts/Extreme.java", CONTRACT);
         runi.run("plugin", "install", JdbcIT.driver()).exits(0);
     }
 
     private void herd(String s3) throws IOException {
-        String hosts =
+        String[] hosts =
                 systems.values().stream()
                         .map(it -> it.replaceFirst("^[a-z0-9]+://([^/]*)/.*", "$1"))
                         .filter(it -> it.matches(".*:[0-9]+"))
-                        .map(it -> "\"" + it + "\"")
-                        .collect(Collectors.joining(", "));
-        write(
-                "trip.herd",
-                "id = \"trip\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[quota]\nslices = 40\nmemory = \"16 GiB\"\ncpu = 40\n[grants]\nhosts = ["
-                        + hosts
-                        + ", \""
-                        + s3
-                        + "\"]\n");
-        runi.run("herd", "apply", "trip.herd").exits(0);
-        Map.of(
-                        "postgres",
-                        PostgresServer.PASSWORD,
-                        "mariadb",
-                        MariadbServer.PASSWORD,
-                        "catalogue",
-                        "a token",
-                        "store",
-                        "a secret access key",
-                        "files",
-                        FileServer.PASSWORD)
-                .forEach((name, value) ->
-                        runi.given(value).run("secrets", "put", name, "--herd", "trip").exits(0));
+                        .toArray(String[]::new);
+        TestHerd herd =
+                TestHerd.named("trip", runi).grant("hosts", Trade.concat(hosts, s3)).apply();
+        herd.secret("postgres", PostgresServer.PASSWORD);
+        herd.secret("mariadb", MariadbServer.PASSWORD);
+        herd.secret("catalogue", "a token");
+        herd.secret("store", ObjectStore.SECRET);
+        herd.secret("files", FileServer.PASSWORD);
     }
 
     @AfterEach
@@ -233,14 +215,8 @@ final class RoundTripIT {
         service.close();
     }
 
-    private Path write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        return Files.writeString(path, text);
-    }
-
     private void run(String name, List<String> tags) throws IOException {
-        write(
+        runi.write(
                 name + ".dsl",
                 "@herd(\"trip\")\n@contract(\"contracts/Extreme.java\")\nFeature: "
                         + name
@@ -317,7 +293,7 @@ final class RoundTripIT {
     void eachSystemGivesBackWhatItWasGiven() throws Exception {
         List<String> all = new ArrayList<>(ROWS);
         all.add(NUL);
-        write("seed.json", String.join("\n", all) + "\n");
+        runi.write("seed.json", String.join("\n", all) + "\n");
         for (List<String> names : groups()) {
             write(names);
         }

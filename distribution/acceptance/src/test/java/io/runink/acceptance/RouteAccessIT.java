@@ -80,7 +80,7 @@ final class RouteAccessIT {
     void serveTwoHerds() throws Exception {
         issuer = new TokenIssuer();
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        write("access/sign-in.toml", issuer.settings());
+        runi.write("access/sign-in.toml", issuer.settings());
         runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
         String url = runi.run("server", "status", "--json").exits(0).json().path("http").asText();
         api = URI.create(url).resolve("api/v1/");
@@ -104,15 +104,9 @@ final class RouteAccessIT {
         client.close();
     }
 
-    private void write(String name, String text) throws IOException {
-        Path file = runi.folder().resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
-    }
-
     /** Compiles a herd's pipeline and returns its digest. */
     private String compiled(String herd, String contract) throws IOException {
-        write(
+        runi.write(
                 herd + "/Rows.java",
                 """
                 import io.runink.api.*;
@@ -127,7 +121,7 @@ final class RouteAccessIT {
                 }
                 """
                         .formatted(contract));
-        write(
+        runi.write(
                 herd + "/rows.dsl",
                 """
                 @herd("%1$s")
@@ -154,9 +148,9 @@ final class RouteAccessIT {
     /** Creates a herd with one resource of each kind, named unlike the other herd's. */
     private HerdFixture herd(String herd, String contract, String deployment, String hook)
             throws IOException {
-        write(herd + ".herd", "id = \"" + herd + "\"\n[policy]\nisolation = \"process\"\n");
-        write("herds/" + herd + "/in.csv", "id\na\n\"\"\n");
-        runi.run("herd", "apply", herd + ".herd").exits(0);
+
+        runi.write("herds/" + herd + "/in.csv", "id\na\n\"\"\n");
+        TestHerd.named(herd, runi).isolation("process").apply();
         String dag = compiled(herd, contract);
         String run = run(herd, "2026-01-01");
         String published = run(herd, "2026-01-03");
@@ -189,7 +183,7 @@ final class RouteAccessIT {
 
     /** Runs a workflow whose first source is missing, so that it fails without a run. */
     private String failedWorkflow(String herd) throws IOException {
-        write(
+        runi.write(
                 herd + "/flow.dsl",
                 """
                 @workflow
@@ -312,8 +306,8 @@ final class RouteAccessIT {
                         List.of("20200101-000000-00000", "20200101-000000-00002"),
                         compiled("swamp", "turbine"),
                         "20200101-000000-00001");
-        write("farm.policy", Objects.requireNonNull(farm.files().get("policies")));
-        write("dairy.policy", Objects.requireNonNull(dairy.files().get("policies")));
+        runi.write("farm.policy", Objects.requireNonNull(farm.files().get("policies")));
+        runi.write("dairy.policy", Objects.requireNonNull(dairy.files().get("policies")));
         runi.run("policy", "apply", "farm.policy").exits(0);
         runi.run("policy", "apply", "dairy.policy").exits(0);
 

@@ -2,11 +2,8 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,12 +67,12 @@ final class RunOutputIT {
     void serve() throws Exception {
         issuer = new TokenIssuer();
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        write("access/sign-in.toml", issuer.settings());
-        write("Items.java", CONTRACT);
-        write("scripts/print.sh", SCRIPT);
-        write("items.dsl", SCENARIO);
-        write("items.csv", "id\na\n");
-        write(
+        runi.write("access/sign-in.toml", issuer.settings());
+        runi.write("Items.java", CONTRACT);
+        runi.write("scripts/print.sh", SCRIPT);
+        runi.write("items.dsl", SCENARIO);
+        runi.write("items.csv", "id\na\n");
+        runi.write(
                 "farm.herd",
                 """
                 id = "farm"
@@ -84,7 +81,7 @@ final class RunOutputIT {
                 [grants]
                 commands = ["sh"]
                 """);
-        write(
+        runi.write(
                 "farm.policy",
                 """
                 herd = "farm"
@@ -107,20 +104,6 @@ final class RunOutputIT {
         issuer.close();
     }
 
-    private void write(String name, String text) throws IOException {
-        Path file = runi.folder().resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        Instant end = Instant.now().plusSeconds(90);
-        while (!condition.getAsBoolean()) {
-            assertThat(Instant.now()).isBefore(end);
-            Thread.sleep(200);
-        }
-    }
-
     @Test
     void outputIsLiveAndHasNoSecret() throws Exception {
         String run = runi.run("run", "--scenario", "items.dsl", "--detach").exits(0).out().strip();
@@ -130,10 +113,14 @@ final class RunOutputIT {
                         .with("RUNINK_TOKEN", issuer.token("reader"));
         Process follower = remote.start("runs", "logs", run, "--follow", "--server", url);
         try {
-            await(() -> remote.said(follower).contains("talk | function ***"));
-            await(() -> remote.said(follower).contains("print | url ***"));
-            await(() -> runi.run("runs", "show", run).out().matches("(?s).*ROWS/S.* talk +1 .*"));
-            write("go", "");
+            Waits.await().until(() -> remote.said(follower).contains("talk | function ***"));
+            Waits.await().until(() -> remote.said(follower).contains("print | url ***"));
+            Waits.await()
+                    .until(() ->
+                            runi.run("runs", "show", run)
+                                    .out()
+                                    .matches("(?s).*ROWS/S.* talk +1 .*"));
+            runi.write("go", "");
 
             assertThat(Canary.clean("follow", remote.result(follower)).exits(0).out())
                     .containsSubsequence(

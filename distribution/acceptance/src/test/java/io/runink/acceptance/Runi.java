@@ -27,7 +27,7 @@ final class Runi {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Disables the optimizing compiler; most test servers exit before it pays off. */
-    private static final String PACE = System.getProperty("runink.pace", "-XX:TieredStopAtLevel=1");
+    static final String PACE = System.getProperty("runink.pace", "-XX:TieredStopAtLevel=1");
 
     /**
      * Compiles less of the startup code, as slices do. A cold command took a tenth less CPU time.
@@ -101,6 +101,11 @@ final class Runi {
         return this;
     }
 
+    /** Removes a variable that {@link #with} has set. */
+    void without(String variable) {
+        environment.remove(variable);
+    }
+
     /** Allows a kernel to stay warm, as in interactive use. */
     Runi warm() {
         return with("CI", "");
@@ -162,6 +167,16 @@ final class Runi {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    /** Waits until all runs have completed or failed, and returns them, newest first. */
+    JsonNode endedRuns() {
+        return Waits.await()
+                .until(
+                        () -> run("runs", "list", "--json").exits(0).json().path("runs"),
+                        it ->
+                                List.of("completed", "failed")
+                                        .containsAll(it.findValuesAsText("status")));
     }
 
     private static void timed(Duration taken, String... arguments) throws IOException {

@@ -12,7 +12,6 @@ import java.util.Base64;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +55,7 @@ final class RuntimeIT {
                 id = "%s"
                 [policy]
                 isolation = "%s"
+                reuse-slices = true
                 [grants]
                 commands = ["relay"]
                 runtimes = [%s]
@@ -133,7 +133,6 @@ final class RuntimeIT {
     }
 
     @Test
-    @Tag("long")
     void aChangedWheelIsRejectedAndRuntimesWorkWithoutASandbox() throws IOException {
         herd("d", "process", "\"plain\"");
         runi.write("runtimes/plain.txt", "relay==1.0\n");

@@ -59,10 +59,10 @@ final class SecretsTest {
     @BeforeEach
     void prepare() throws IOException {
         runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
-        write("contracts/People.java", CONTRACTS);
-        write("features/people.dsl", SCENARIO);
-        write("patients.csv", "email,age\nada@example.org,36\nalan@example.org,-1\n,41\n");
-        write("letters.csv", "id,recipient\n1,grace@example.org\n2,ada@example.org\n");
+        runi.write("contracts/People.java", CONTRACTS);
+        runi.write("features/people.dsl", SCENARIO);
+        runi.write("patients.csv", "email,age\nada@example.org,36\nalan@example.org,-1\n,41\n");
+        runi.write("letters.csv", "id,recipient\n1,grace@example.org\n2,ada@example.org\n");
         runi.run("compile", "--scenario", "features/people.dsl", "--out", "people.jar").exits(0);
     }
 
@@ -74,12 +74,6 @@ final class SecretsTest {
     /** Returns the expected path of the herd's key. */
     private Path key() {
         return runi.home().resolveSibling("secrets/default/people");
-    }
-
-    private Path write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        return Files.writeString(path, text);
     }
 
     private Runi.Result run() {
@@ -97,7 +91,7 @@ final class SecretsTest {
 
     @Test
     void aPersonHasOnePseudonymInTwoFilesAndTheKeyIsWrittenNowhere() throws IOException {
-        Path key = write(key().toString(), CANARY);
+        Path key = runi.write(key().toString(), CANARY);
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
 
         Runi.Result result = run().exits(0);

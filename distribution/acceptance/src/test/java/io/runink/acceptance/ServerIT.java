@@ -11,9 +11,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,12 +22,12 @@ final class ServerIT {
 
     private static final String FILES = "io.runink.connector.file";
 
-    @TempDir Path temporary;
+    @TempDir static Path temporary;
 
-    private Runi runi;
+    private static Runi runi;
 
-    @BeforeEach
-    void prepare() throws IOException {
+    @BeforeAll
+    static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.run("server", "start").exits(0);
         Trade.workspace(runi);
@@ -35,8 +35,14 @@ final class ServerIT {
         Trade.synth(runi, "--rows", "5000").exits(0);
     }
 
-    @AfterEach
-    void stop() {
+    /** One test kills the server. */
+    @BeforeEach
+    void start() {
+        runi.run("server", "start").exits(0);
+    }
+
+    @AfterAll
+    static void stop() {
         runi.run("server", "stop");
     }
 
@@ -97,7 +103,6 @@ final class ServerIT {
     }
 
     @Test
-    @Tag("long")
     void aJarThatIsDroppedIntoTheFolderIsInstalledOrRefusedWithItsReason() throws Exception {
         runi.run("plugin", "remove", "unique").exits(0);
         Path plugins = runi.folder().resolve(".runink/plugins");
@@ -107,9 +112,7 @@ final class ServerIT {
         Files.writeString(plugins.resolve("junk.jar"), "no jar");
 
         Path reason = plugins.resolve("junk.jar.refused.txt");
-        for (int i = 0; i < 600 && !(Files.exists(reason) && taken(plugins)); i++) {
-            Thread.sleep(50);
-        }
+        Waits.await().until(() -> Files.exists(reason) && taken(plugins));
 
         assertThat(reason).content().startsWith("RNK-PLUGIN-002: plugin");
         assertThat(runi.run("plugin", "list").exits(0).out())
@@ -121,7 +124,6 @@ final class ServerIT {
     }
 
     @Test
-    @Tag("long")
     void aRemovedPluginIsMissedByNameAndComesBack() {
         runi.run("plugin", "remove", "io.runink.contract.value").exits(0);
         Runi.Result missing = Trade.compile(runi).exits(3);

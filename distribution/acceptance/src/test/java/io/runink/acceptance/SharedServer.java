@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * A server shared by all tests in a JVM, for testing command behavior: booting a kernel per command
  * takes ten times the CPU time. Tests of homes, plugins, settings and processes use their own home.
  *
- * <p>Herds are shared, so each test defines those that it uses.
+ * <p>A {@link TestHerd} separates the contracts, secrets and lineage of a test from the others.
  */
 final class SharedServer {
 
@@ -27,7 +27,8 @@ final class SharedServer {
                 Path root = Files.createTempDirectory("shared-server");
                 Runi server = new Runi(Files.createDirectory(root.resolve("workspace")));
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, root)));
-                server.run("server", "start").exits(0);
+                server.with("XDG_CONFIG_HOME", root.resolve("config").toString());
+                DedicatedServer.start(server);
                 // Scenarios that name no herd have this one, whatever others are defined.
                 Path herd = server.folder().resolve("default.herd");
                 Files.writeString(

@@ -34,7 +34,7 @@ final class SliceBoundsIT {
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
         Files.writeString(runi.folder().resolve("Items.java"), CONTRACT);
     }
 
@@ -66,7 +66,7 @@ final class SliceBoundsIT {
         assertThat(runi.run("runs", "logs", run.json().path("run").asText()).exits(0).out())
                 .hasSizeLessThan(18_000_000)
                 .contains("x of 0\n", " talk | ... ", " lines omitted ...", "x of 9999\n");
-        assertThat(runi.folder().resolve(".runink/logs/slices.log")).content().doesNotContain("xx");
+        assertThat(runi.home().resolve("logs/slices.log")).content().doesNotContain("xx");
     }
 
     @Test

@@ -1,23 +1,26 @@
 package io.runink.acceptance;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A master and two workers of one core. */
 final class SparkCluster implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
-    private static final Duration UP_MAX = Duration.ofMinutes(2);
+
+    /** These processes spend most of their short lives loading and verifying Spark's classes. */
+    private static final List<String> QUICK_START =
+            List.of(
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
+                    "-XX:+UseTransparentHugePages",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote");
 
     private static final List<String> OPENED =
             List.of(
@@ -73,9 +76,10 @@ final class SparkCluster implements AutoCloseable {
                 """
                 spark.driver.host %1$s
                 spark.driver.bindAddress %1$s
-                spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+                spark.executor.extraJavaOptions %2$s
                 """
-                                .formatted(machines.getFirst().host())
+                                .formatted(
+                                        machines.getFirst().host(), String.join(" ", QUICK_START))
                         + settings);
         start("master", "master.Master", "--port", "" + port, "--webui-port", "0");
         await("master", "Successfully started service 'sparkMaster'");
@@ -100,13 +104,12 @@ final class SparkCluster implements AutoCloseable {
         Machine machine = machines.get(processes.size());
         List<String> command = new ArrayList<>(machine.wrapper());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(QUICK_START);
         OPENED.forEach(it -> command.add("--add-opens=java.base/" + it + "=ALL-UNNAMED"));
         command.addAll(
                 List.of(
                         "--sun-misc-unsafe-memory-access=allow",
                         "--enable-native-access=ALL-UNNAMED",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
                         "-Xmx256m",
                         "-cp",
                         home.resolve("jars") + "/*",
@@ -123,13 +126,9 @@ final class SparkCluster implements AutoCloseable {
         processes.add(builder.start());
     }
 
-    private void await(String name, String text) throws IOException, InterruptedException {
+    private void await(String name, String text) {
         Path log = home.resolve(name + ".log");
-        Instant until = Instant.now().plus(UP_MAX);
-        while (!Files.readString(log).contains(text)) {
-            assertThat(Instant.now()).as(Files.readString(log)).isBefore(until);
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
+        Waits.await().until(() -> Files.readString(log), it -> it.contains(text));
     }
 
     String uri() {

@@ -22,17 +22,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Loads a table on a Spark cluster whose workers have their own networks, and see neither the
  * node's files nor each other's. {@code -Drunink.faults=4-5} selects the kill trials.
  */
-@Tag("long")
 final class SparkLakeIT {
 
     private static final String ON = "--on=big";
@@ -89,11 +86,11 @@ final class SparkLakeIT {
                         machines,
                         SETTINGS + "spark.eventLog.dir " + events);
         started.add(cluster);
-        lake =
-                new LakePipelines(
-                        new Runi(Files.createDirectory(node.resolve("workspace")))
-                                .behind(networks.inside(1)));
-        started.add(lake);
+        Runi runi =
+                new Runi(Files.createDirectory(node.resolve("workspace")))
+                        .behind(networks.inside(1));
+        started.add(new DedicatedServer(runi));
+        lake = new LakePipelines(TestHerd.named("shop", runi));
         expected = lake.load();
         awaitRun();
     }
@@ -126,8 +123,12 @@ final class SparkLakeIT {
         }
     }
 
+    static List<Integer> parts() {
+        return Sample.first(1, List.of(3, 1, 16));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {3, 1, 16})
+    @MethodSource("parts")
     void theTableIsAsOnOneNodeAndSparkRecordsNoKey(int parts) throws Exception {
         lake.engine(cluster.uri(), cluster.home(), parts);
 
@@ -148,7 +149,8 @@ final class SparkLakeIT {
     }
 
     static LongStream seeds() {
-        String[] ends = System.getProperty("runink.faults", "0-11").split("-", 2);
+        String[] ends =
+                System.getProperty("runink.faults", Sample.LONG ? "0-11" : "1").split("-", 2);
         return LongStream.rangeClosed(
                 Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }

@@ -74,18 +74,14 @@ final class StepsTest {
     @BeforeEach
     void prepare() throws IOException {
         runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
-        write("contracts/Orders.java", CONTRACTS);
-        write("orders.json", ROWS);
-    }
-
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
+        runi.write("contracts/Orders.java", CONTRACTS);
+        runi.write("orders.json", ROWS);
     }
 
     private Runi.Result run(String query) throws IOException {
-        write("features/orders.dsl", SCENARIO.formatted("", query).replace(", contract=\"\"", ""));
+        runi.write(
+                "features/orders.dsl",
+                SCENARIO.formatted("", query).replace(", contract=\"\"", ""));
         runi.run("compile", "--scenario", "features/orders.dsl", "--out", "orders.jar").exits(0);
         return runi.run(
                 "run", "--dag", "orders.jar", "--isolation", FiveCommandsTest.level(), "--json");
@@ -115,7 +111,7 @@ final class StepsTest {
     void sqlThatIsWrongIsSaidAndReachesNothing() throws IOException {
         for (String query :
                 List.of("SELECT nowhere FROM input", "SELECT * FROM read_text('/etc/hostname')")) {
-            write(
+            runi.write(
                     "features/orders.dsl",
                     SCENARIO.formatted("", query).replace(", contract=\"\"", ""));
             assertThat(
@@ -138,10 +134,10 @@ final class StepsTest {
                 Pattern.compile("(?s)`([\\w/.]+)`:\n\n```\\w+\n(.*?)```")
                         .matcher(Files.readString(guide));
         while (files.find()) {
-            write(files.group(1), files.group(2));
+            runi.write(files.group(1), files.group(2));
         }
-        write("orders.csv", "customer,cents\n1,100\n2,50\n1,25\n");
-        write("customers.csv", "id,email\n1,ada@example.org\n2,bob@example.org\n");
+        runi.write("orders.csv", "customer,cents\n1,100\n2,50\n1,25\n");
+        runi.write("customers.csv", "id,email\n1,ada@example.org\n2,bob@example.org\n");
 
         runi.run(
                         "run",

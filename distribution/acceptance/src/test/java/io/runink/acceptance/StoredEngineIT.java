@@ -13,14 +13,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine works on files in an object store and on an SFTP server. */
 final class StoredEngineIT {
 
-    private static final String SECRET = "a secret access key";
+    private static final String SECRET = ObjectStore.SECRET;
 
     private static final String CONTRACT =
             """
@@ -72,28 +71,21 @@ final class StoredEngineIT {
 
     private static final ObjectStore store = ObjectStore.shared();
     private static FileServer partner;
+    private static TestHerd herd;
     private static Runi runi;
 
     @BeforeAll
     static void prepare() throws IOException {
         String endpoint = "127.0.0.1:" + store.port();
         partner = new FileServer(Files.createDirectory(temporary.resolve("partner")));
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.write(
-                "sales.herd",
-                """
-                id = "sales"
-                [policy]
-                isolation = "%s"
-                [grants]
-                hosts = ["%s", "%s"]
-                engines = ["parts"]
-                """
-                        .formatted(FiveCommandsTest.level(), endpoint, partner.host()));
-        runi.run("herd", "apply", "sales.herd").exits(0);
-        runi.given(SECRET + "\n").run("secrets", "put", "lake").exits(0);
-        runi.given(FileServer.PASSWORD).run("secrets", "put", "partner").exits(0);
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", endpoint, partner.host())
+                        .grant("engines", "parts")
+                        .apply();
+        runi = herd.runi();
+        herd.secret("lake", SECRET + "\n");
+        herd.secret("partner", FileServer.PASSWORD);
         runi.write("Sale.java", CONTRACT);
         runi.write(
                 "sales.dsl",
@@ -104,7 +96,9 @@ final class StoredEngineIT {
                                 "STORE",
                                 "endpoint=\""
                                         + endpoint
-                                        + "\", tls=\"off\", user=\"ID\", secrets=[\"lake\"]"));
+                                        + "\", tls=\"off\", user=\""
+                                        + ObjectStore.USER
+                                        + "\", secrets=[\"lake\"]"));
         runi.run(
                         "engine",
                         "add",
@@ -119,7 +113,7 @@ final class StoredEngineIT {
 
     @AfterAll
     static void stop() throws IOException {
-        runi.run("server", "stop");
+
         partner.close();
     }
 
@@ -128,7 +122,7 @@ final class StoredEngineIT {
     }
 
     private static Runi.Result run(String scenario, String... more) {
-        return runi.run(
+        return herd.run(
                 Trade.concat(more, "run", "--scenario", "sales.dsl", "--name", scenario, "--json"));
     }
 
@@ -179,7 +173,7 @@ final class StoredEngineIT {
         assertThat(here.toString()).contains("2026-01-03", "id.unique", "2000000000");
         assertThat(outcome("sorted", "--on", "parts")).isEqualTo(here);
         assertThat(
-                        runi.run(
+                        herd.run(
                                         "explain",
                                         "--scenario",
                                         "sales.dsl",
@@ -208,7 +202,6 @@ final class StoredEngineIT {
     }
 
     @Test
-    @Tag("long")
     void filesOfAnSftpServerAreAsOnTheNode() throws IOException {
         for (int day = 1; day <= 2; day++) {
             Path folder = Files.createDirectory(temporary.resolve("partner/day=2026-01-0" + day));
@@ -239,7 +232,6 @@ final class StoredEngineIT {
     }
 
     @Test
-    @Tag("long")
     void whatTheStoreRefusesIsSaidAsOnTheNode() throws IOException {
         assertThat(run("missing", "--on", "parts").codes())
                 .isNotEmpty()

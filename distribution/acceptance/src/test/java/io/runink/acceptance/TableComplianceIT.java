@@ -11,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,7 +153,6 @@ final class TableComplianceIT {
     }
 
     @Test
-    @Tag("long")
     void aParquetFileBecomesWhatARunWithoutThePersonWrites() throws Exception {
         start("erase-parquet", "");
         String others = BILL.formatted("g-bob", "") + BILL.formatted("g-eve", " null ");

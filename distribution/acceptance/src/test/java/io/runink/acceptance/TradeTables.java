@@ -35,9 +35,11 @@ final class TradeTables {
 
     final PostgresServer server = PostgresServer.shared();
     final Runi runi;
+    final TestHerd herd;
 
     private TradeTables(Runi runi) {
         this.runi = runi;
+        this.herd = TestHerd.named("my-data-herd", runi);
     }
 
     /** A workspace with a herd that may reach the server, and empty tables. */
@@ -47,7 +49,7 @@ final class TradeTables {
         Path secret = runi.home().resolveSibling("secrets/my-data-herd/database");
         Path password = tables.write(secret.toString(), PostgresServer.PASSWORD);
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
-        tables.herd("hosts = [\"localhost:" + tables.server.port() + "\"]");
+        tables.herd.grant("hosts", "localhost:" + tables.server.port()).apply();
         tables.empty();
         return tables;
     }
@@ -56,18 +58,6 @@ final class TradeTables {
         Path path = runi.folder().resolve(file);
         Files.createDirectories(path.getParent());
         return Files.writeString(path, text, StandardCharsets.UTF_8);
-    }
-
-    /** Redefines the herd. */
-    void herd(String grants) throws IOException {
-        write(
-                "tables.herd",
-                "id = \"my-data-herd\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\n"
-                        + grants
-                        + "\n");
-        runi.run("herd", "apply", "tables.herd").exits(0);
     }
 
     /** Recreates the tables. */

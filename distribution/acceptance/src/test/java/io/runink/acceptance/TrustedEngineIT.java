@@ -16,7 +16,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,9 +33,10 @@ final class TrustedEngineIT {
     @BeforeAll
     static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        DedicatedServer.start(runi);
         lake =
                 new LakePipelines(
-                        runi,
+                        TestHerd.named("shop", runi),
                         "localhost:" + database.port(),
                         URI.create(MariadbServer.shared().address("mariadb", "")).getAuthority());
     }
@@ -54,7 +54,7 @@ final class TrustedEngineIT {
 
     @AfterAll
     static void stop() {
-        lake.close();
+        runi.run("server", "stop");
     }
 
     @Test
@@ -123,7 +123,6 @@ final class TrustedEngineIT {
     }
 
     @Test
-    @Tag("long")
     void aFailedRunLeavesNoFiles() throws IOException {
         // The fifth job writes the rows.
         lake.engine("made:7/5", FakeEngine.in(temporary.resolve("fails")), 3);
@@ -155,7 +154,6 @@ final class TrustedEngineIT {
     }
 
     @Test
-    @Tag("long")
     void aHeldRunIsPublishedLaterAndItsRowsAreTraced() throws IOException {
         runi.write(
                 "Shop.java",
@@ -188,7 +186,6 @@ final class TrustedEngineIT {
     }
 
     @Test
-    @Tag("long")
     void tablesAndRowGroupsAreReadInShares() throws Exception {
         database.execute(
                 "CREATE TABLE shares (customer int, region text) WITH (fillfactor = 10)",

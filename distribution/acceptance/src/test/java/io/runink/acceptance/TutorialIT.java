@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,11 @@ final class TutorialIT {
     @BeforeAll
     static void install() throws IOException {
         newcomer = new FreshInstallation(installed);
+    }
+
+    @AfterEach
+    void stopTheWarmKernel() {
+        new Runi(temporary.resolve("work")).run("server", "stop");
     }
 
     /** The console's screens show the connector that the first page creates. */

@@ -39,13 +39,16 @@ final class WaitingRunIT {
         return runi.run("run", "--dag", "items.jar", "--detach").exits(0).out().strip();
     }
 
-    private static void await(Runi runi, String run, String status) throws InterruptedException {
-        String now = "";
-        for (int i = 0; i < 150 && !now.equals(status); i++) {
-            now = runi.run("runs", "show", run, "--json").exits(0).json().path("status").asText();
-            Thread.sleep(200);
-        }
-        assertThat(now).as("run %s", run).isEqualTo(status);
+    private static void await(Runi runi, String run, String status) {
+        Waits.await()
+                .until(
+                        () ->
+                                runi.run("runs", "show", run, "--json")
+                                        .exits(0)
+                                        .json()
+                                        .path("status")
+                                        .asText(),
+                        status::equals);
     }
 
     @Test

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -176,7 +175,6 @@ final class WarehouseIT {
     }
 
     @Test
-    @Tag("long")
     void anOrdinaryUsersWorkflowCleansUpAfterAFailureAndContinuesFromIt() throws Exception {
         cloneTheProject("sandbox");
         page.execute(

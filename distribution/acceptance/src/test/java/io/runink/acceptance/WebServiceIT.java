@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -49,6 +48,7 @@ final class WebServiceIT {
 
     @TempDir Path temporary;
     private HttpServer server;
+    private TestHerd herd;
     private Runi runi;
     private final AtomicReference<String> sales = new AtomicReference<>("");
 
@@ -62,32 +62,20 @@ final class WebServiceIT {
         server.createContext("/", this::answer);
         server.start();
         String host = "127.0.0.1:" + server.getAddress().getPort();
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        runi.run("herd", "init", "sales", "--empty").exits(0);
-        write(
-                "sales.herd",
-                "id = \"sales\"\n[policy]\nisolation = \""
-                        + FiveCommandsTest.level()
-                        + "\"\n[grants]\nhosts = [\""
-                        + host
-                        + "\"]\n");
-        runi.run("herd", "apply", "sales.herd").exits(0);
-        runi.given("a token\n").run("secrets", "put", "hook").exits(0);
-        write("contracts/Sale.java", CONTRACT);
-        write("sales.dsl", SCENARIO.replace("HOST", host));
+        herd =
+                TestHerd.in(Files.createDirectory(temporary.resolve("workspace")))
+                        .grant("hosts", host)
+                        .apply();
+        runi = herd.runi();
+        herd.secret("hook", "a token\n");
+        runi.write("contracts/Sale.java", CONTRACT);
+        runi.write("sales.dsl", SCENARIO.replace("HOST", host));
     }
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
-        server.stop(0);
-    }
 
-    private void write(String file, String text) throws IOException {
-        Path path = runi.folder().resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, text);
+        server.stop(0);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -110,7 +98,7 @@ final class WebServiceIT {
     }
 
     private JsonNode run() {
-        return runi.run("run", "--scenario", "sales.dsl", "--json").exits(0).json();
+        return herd.complete("sales.dsl");
     }
 
     @Test
@@ -129,13 +117,11 @@ final class WebServiceIT {
         sales.set(three + "{\"id\": 4, \"at\": \"2026-01-01T12:00:00Z\"}\n");
         // The rows wait in the home, and the server sends them until the service takes them.
         refusals.set(2);
-        Runi.Result refused = runi.run("run", "--scenario", "sales.dsl", "--json").exits(5);
+        Runi.Result refused = herd.run("run", "--scenario", "sales.dsl", "--json").exits(5);
         assertThat(refused.codes()).containsExactly("RNK-CONTROL-009");
         assertThat(refused.out()).contains("rejected batch 1 (rows 1 to 1) with status 422");
         Path staged = runi.home().resolve("staged");
-        for (int i = 0; i < 600 && !isEmpty(staged); i++) {
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
+        Waits.await().until(() -> isEmpty(staged));
         assertThat(staged).isEmptyDirectory();
         assertThat(asked).containsExactly("from=2026-01-01T12:00:00Z", "1 [4]", "1 [4]", "1 [4]");
     }

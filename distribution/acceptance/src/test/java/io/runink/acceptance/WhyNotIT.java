@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -210,7 +209,6 @@ final class WhyNotIT {
     }
 
     @Test
-    @Tag("long")
     void typedValuesAreFoundInEveryFormat() throws IOException {
         String row = "{\"number\":%s,\"day\":\"%s\",\"amount\":%s,\"at\":\"%s\"}\n";
         runi.write("contracts/Books.java", BOOKS);
