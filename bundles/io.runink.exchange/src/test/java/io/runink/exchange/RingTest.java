@@ -405,6 +405,7 @@ final class RingTest {
                         reader.next();
                     }
                 });
+        // The delay lets the reader block first. The result must be the same if it has not.
         TimeUnit.MILLISECONDS.sleep(20);
         ends[1].die();
         assertThat(failure(consumer)).isNotNull();

@@ -45,6 +45,8 @@ final class Keycloak implements AutoCloseable {
                         "--http-port=" + port,
                         "--import-realm");
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // The server exits before the optimizing compiler would pay off.
+        command.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
         Path log = folder.resolve("server.log");
         process =
                 command.directory(folder.toFile())

@@ -18,11 +18,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests against an unmodified Keycloak, the most common self-hosted provider. */
-@EnabledIfSystemProperty(named = "runink.long", matches = "true")
 final class KeycloakIT {
 
     private static Keycloak keycloak;

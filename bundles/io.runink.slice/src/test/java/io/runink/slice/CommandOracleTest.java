@@ -166,20 +166,17 @@ final class CommandOracleTest {
      *
      * @param packages the directory of additional packages; empty for the standard library only
      */
-    private Program python(String script, Optional<Path> packages) throws IOException {
+    private Program python(String script, String... interpreter) throws IOException {
         Path file = folder.resolve(script);
         try (InputStream from =
                 Objects.requireNonNull(getClass().getResourceAsStream(script), script)) {
             Files.copy(from, file);
         }
-        List<String> words = new ArrayList<>(List.of("python3"));
-        if (packages.isEmpty()) {
-            words.add("-IS");
-        }
+        List<String> words = new ArrayList<>(List.of(interpreter));
         words.add(file.toString());
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
-        packages.ifPresent(it -> builder.environment().put("PYTHONPATH", it.toString()));
+
         return (in, out) -> {
             Process process = builder.start();
             CompletableFuture<Void> fed =
@@ -196,13 +193,13 @@ final class CommandOracleTest {
         };
     }
 
-    private static boolean runs(Path packages, String... words) throws InterruptedException {
+    private static boolean runs(String... words) throws InterruptedException {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(words)
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().put("PYTHONPATH", packages.toString());
+
             return builder.start().waitFor() == 0;
         } catch (IOException e) {
             return false;
@@ -258,24 +255,15 @@ final class CommandOracleTest {
     })
     void anotherLanguageReadsAndWritesTheSame(String wire, String script, int rows)
             throws Exception {
-        assumeTrue(runs(folder, "python3", "-V"), "skipped: no python3 on this machine");
-        agrees(wire, python(script, Optional.empty()), rows);
+        assumeTrue(runs("python3", "-V"), "skipped: no python3 on this machine");
+        agrees(wire, python(script, "python3", "-IS"), rows);
     }
 
     @Test
     void anotherArrowReadsAndWritesTheSame() throws Exception {
-        Path packages = folder.resolve("packages");
-        String[] use = {"python3", "-c", "import pyarrow"};
-        boolean there = runs(packages, use);
-        if (!there && Boolean.getBoolean("runink.long")) {
-            String[] install = {"python3", "-m", "pip", "install", "-q", "--target"};
-            List<String> words = new ArrayList<>(List.of(install));
-            words.addAll(List.of(packages.toString(), "pyarrow==25.0.1"));
-            there = runs(packages, words.toArray(String[]::new)) && runs(packages, use);
-        }
-        assumeTrue(
-                there,
-                "skipped: python3 has no pyarrow here; -Plong installs it for the test, online");
-        agrees("arrow", python("pyarrow_command.py", Optional.of(packages)), 2000);
+        // .ci/run supplies an interpreter that has PyArrow.
+        String python = System.getProperty("runink.python", "python3");
+        assumeTrue(runs(python, "-c", "import pyarrow"), "skipped: Python has no pyarrow here");
+        agrees("arrow", python("pyarrow_command.py", python), 2000);
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SpilledKeySetTest {
@@ -61,7 +60,6 @@ final class SpilledKeySetTest {
     }
 
     @Test
-    @Tag("long")
     void isExactWhereItsFiltersHaveFewBitsLeft() {
         answersAsAHashSetDoes(4, 400_000, 350_000, MEMORY);
     }

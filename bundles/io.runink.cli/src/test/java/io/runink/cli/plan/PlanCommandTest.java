@@ -43,7 +43,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -326,7 +325,6 @@ final class PlanCommandTest {
     }
 
     @Test
-    @Tag("long")
     void outputsMayBeLargerThanGoldenFiles() {
         String rows =
                 IntStream.range(0, 100_001)
