@@ -27,6 +27,7 @@
   </dependencies>
 
   <properties>
+    <packages.skip>false</packages.skip>
     <installed>${project.basedir}/../assembly/target/runink</installed>
     <folder>/usr/lib/runink</folder>
     <executables>bin/**,runtime/bin/**,runtime/lib/jspawnhelper</executables>
@@ -50,6 +51,7 @@
               <goal>single</goal>
             </goals>
             <configuration>
+              <skipAssembly>${packages.skip}</skipAssembly>
               <finalName>${archive.name}</finalName>
               <outputDirectory>${packages}</outputDirectory>
               <appendAssemblyId>false</appendAssemblyId>
@@ -73,6 +75,7 @@
               <goal>jdeb</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <deb>${packages}/runink_[[version]]_${deb.architecture}.deb</deb>
               <changesOut>${project.build.directory}/runink.changes</changesOut>
               <skipPOMs>false</skipPOMs>
