@@ -25,9 +25,10 @@ final class Load {
 
     private static final int KEYS = 100_000;
     private static final int VALUE = 256;
-    private static final int WARM_SECONDS = 25;
+    private static final boolean SMOKE = System.getenv("SMOKE") != null;
+    private static final int WARM_SECONDS = SMOKE ? 1 : 25;
     private static final int FILLING = 512;
-    private static final int[] CLIENTS = {1, 16, 64, 256};
+    private static final int[] CLIENTS = SMOKE ? new int[] {1} : new int[] {1, 16, 64, 256};
 
     private Load() {}
 

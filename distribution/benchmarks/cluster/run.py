@@ -23,7 +23,7 @@ EXAMPLE = ["--scenario", "features/trade_cdm.dsl", "--contract", "contracts/Trad
 REFILL_SECONDS = 4
 
 # The first runs load and compile the server's classes.
-WARM_UP = 3
+WARM_UP = 0 if "SMOKE" in os.environ else 3
 
 
 def runi(program: str, node: Path, *arguments: str) -> None:

@@ -31,7 +31,7 @@ RUNI = ROOT / "distribution/assembly/target/runink/bin/runi"
 CUSTOMERS = 250_000
 # The JIT compiler may still be working after a run; the next engine must not compete with it.
 IDLE_SHARE = 0.9
-IDLE_SECONDS_MAX = 40
+IDLE_SECONDS_MAX = 0 if "SMOKE" in os.environ else 40
 # Longer than the pause of 0.5 s after which the pool starts replacements.
 IDLE_SECONDS = 1.2
 

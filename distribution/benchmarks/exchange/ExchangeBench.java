@@ -70,6 +70,14 @@ public final class ExchangeBench {
     /** The batch size and repetition counts. */
     record Load(long bytes, int warm, int timed, int streamed) {
 
+        Load {
+            if (System.getenv("SMOKE") != null) {
+                warm = 1;
+                timed = 1;
+                streamed = 1;
+            }
+        }
+
         static Load of(String text) {
             int[] it = Arrays.stream(text.split(",")).mapToInt(Integer::parseInt).toArray();
             return new Load(it[0], it[1], it[2], it[3]);

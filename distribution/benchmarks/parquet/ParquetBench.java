@@ -40,7 +40,7 @@ import org.apache.parquet.schema.MessageTypeParser;
 public final class ParquetBench {
 
     private static final int BATCH_ROWS = 4096;
-    private static final int BATCHES = 32;
+    private static final int BATCHES = System.getenv("SMOKE") != null ? 1 : 32;
 
     /** Measures CPU time, which other load on the machine affects least. */
     private static final ThreadMXBean THREAD = ManagementFactory.getThreadMXBean();

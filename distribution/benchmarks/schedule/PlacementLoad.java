@@ -42,7 +42,7 @@ final class PlacementLoad {
 
     private static final int WORKERS = 100;
     private static final int SLICES = 64;
-    private static final int WARM_SECONDS = 20;
+    private static final int WARM_SECONDS = System.getenv("SMOKE") != null ? 1 : 20;
     private static final long LOST_SECONDS = 60;
 
     private final Barn barn;
