@@ -54,6 +54,8 @@ final class ClusterTrialIT {
             UPDATE order_items SET quantity = -quantity WHERE quantity < 0
             """;
 
+    private static final String ITEMS = "SELECT count(*) FROM %sorder_items WHERE quantity > 0";
+
     private enum Fault {
         /** The database stays reachable, so the old attempt continues. */
         PARTITION,
@@ -70,6 +72,9 @@ final class ClusterTrialIT {
     private Machines machines;
     private ManualPage shell;
     private int loads;
+
+    /** The number of valid items in the shop when the last load was requested. */
+    private List<String> items = List.of();
 
     @AfterEach
     void stop() throws Exception {
@@ -142,6 +147,7 @@ final class ClusterTrialIT {
         for (int machine = 2; machine <= MACHINES; machine++) {
             machines.join(machine, machine - 1);
         }
+        first.run("config", "set", "cluster", "lease-seconds", "15").exits(0);
         first.given("warehouse-login").run("secrets", "put", "database", "--env", "prod").exits(0);
         first.given("p".repeat(32)).run("secrets", "put", "people", "--env", "prod").exits(0);
         first.run("apply", "--env", "prod").exits(0);
@@ -207,7 +213,8 @@ final class ClusterTrialIT {
                                 && it.path("status").asText().equals(status));
     }
 
-    private void fire(int asked) {
+    private void fire(int asked) throws Exception {
+        items = query("shop", ITEMS.formatted(""));
         machines.on(asked)
                 .run("fire", "shop-closed", "--key", "load" + ++loads, "--herd", "shop")
                 .exits(0);
@@ -215,12 +222,13 @@ final class ClusterTrialIT {
 
     private void load(int asked) throws Exception {
         fire(asked);
-        await("the warehouse is current", () -> loaded() && revenue().equals(modelRevenue()));
+        await("the items are loaded", this::loaded);
+        List<String> expected = modelRevenue();
+        await("the warehouse is current", () -> revenue().equals(expected));
     }
 
     private boolean loaded() throws Exception {
-        String items = "SELECT count(*) FROM %sorder_items WHERE quantity > 0";
-        return query(WAREHOUSE, items.formatted("raw.")).equals(query("shop", items.formatted("")));
+        return query(WAREHOUSE, ITEMS.formatted("raw.")).equals(items);
     }
 
     private List<String> revenue() throws Exception {
@@ -344,7 +352,7 @@ final class ClusterTrialIT {
         Instant deadline = Instant.now().plus(PATIENCE);
         while (!condition.call()) {
             assertThat(Instant.now()).as("%s in time (seed %d)", what, SEED).isBefore(deadline);
-            Thread.sleep(500);
+            Thread.sleep(1000);
         }
     }
 

@@ -28,8 +28,7 @@ final class ComplianceClusterIT {
         return node;
     }
 
-    /** Each command waits for the Barn, so the loop needs no pause. */
-    private static void awaitReady(Runi node) {
+    private static void awaitReady(Runi node) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
         while (!node.run("nodes", "list", "--json")
                 .json()
@@ -37,6 +36,7 @@ final class ComplianceClusterIT {
                 .findValuesAsText("status")
                 .equals(List.of("ready", "ready"))) {
             assertThat(System.nanoTime() - end).as("both nodes are ready in time").isNegative();
+            Thread.sleep(500);
         }
     }
 
@@ -51,7 +51,7 @@ final class ComplianceClusterIT {
     }
 
     @Test
-    void anErasureCoversEveryNodeOrNamesIt() throws IOException {
+    void anErasureCoversEveryNodeOrNamesIt() throws Exception {
         Runi first = node("n1", "server", "init");
         String invitation = first.home().resolve("barn/invitation.json").toString();
         Runi second = node("n2", "server", "join", invitation, "--role", "worker");

@@ -3,12 +3,14 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +27,7 @@ final class DeploymentIT {
         Runi shared = Trade.workspace(SharedServer.in(folder));
         Trade.compile(shared).exits(0);
         Trade.synth(shared, "--rows", "100").exits(0);
-        runi = Trade.workspace(folder);
+        runi = new Runi(folder);
     }
 
     @AfterEach
@@ -35,6 +37,7 @@ final class DeploymentIT {
 
     @Test
     void whatNobodyStartsNeedsAScheduleAndAServer() {
+        Trade.workspace(runi);
         assertThat(runi.run("run", "--dag", Trade.DAG, "--detach", "--json").exits(4).codes())
                 .containsExactly("RNK-CONTROL-016");
         assertThat(
@@ -45,17 +48,33 @@ final class DeploymentIT {
     }
 
     @Test
-    @Tag("long")
     void eachMomentHasOneRunThoughTheServerIsKilled() throws Exception {
-        runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--every", "1m").exits(0);
         runi.run("server", "start").exits(0);
+        Trade.workspace(runi);
+        // A machine that is too busy to deploy within five seconds waits a minute longer.
+        long second = (Instant.now().getEpochSecond() + 5) % 60;
+        runi.run(
+                        "deploy",
+                        "--dag",
+                        Trade.DAG,
+                        "--name",
+                        dueAt(second),
+                        "--every",
+                        "1m",
+                        "--spread",
+                        "1m")
+                .exits(0);
         assertThat(awaited()).isEqualTo("completed");
 
         long server = runi.run("server", "status", "--json").exits(0).json().get("pid").asLong();
-        Slices.kill(server);
+        ProcessHandle process = ProcessHandle.of(server).orElseThrow();
+        process.destroyForcibly();
+        process.onExit().get(1, TimeUnit.MINUTES);
         runi.run("server", "start").exits(0);
         // The next minute may have come meanwhile.
-        assertThat(runs().findValuesAsText("started").stream().map(it -> it.substring(0, 16)))
+        assertThat(
+                        runs().findValuesAsText("started").stream()
+                                .map(it -> (Instant.parse(it).getEpochSecond() - second) / 60))
                 .isNotEmpty()
                 .doesNotHaveDuplicates();
         assertThat(runi.folder().resolve("out/validated_trades.json")).isNotEmptyFile();
@@ -63,6 +82,7 @@ final class DeploymentIT {
 
     @Test
     void aCallIsKeptUntilAServerStartsItsOneRun() throws Exception {
+        Trade.workspace(runi);
         runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--on-hook", "loaded").exits(0);
         runi.run("fire", "loaded", "--key", "monday").exits(0);
         runi.run("fire", "loaded", "--key", "monday").exits(0);
@@ -74,6 +94,18 @@ final class DeploymentIT {
         assertThat(runs()).hasSize(1);
         assertThat(again.path("deployments").path("trades").path("run").asText())
                 .isEqualTo(runs().path(0).path("run").asText());
+    }
+
+    /** Returns a name that a spread of one minute delays to a given second. The hash is stable. */
+    private static String dueAt(long second) {
+        for (int i = 0; i < 10_000; i++) {
+            CRC32 hash = new CRC32();
+            hash.update(("my-data-herd/trades" + i).getBytes(StandardCharsets.UTF_8));
+            if (hash.getValue() % 60 == second) {
+                return "trades" + i;
+            }
+        }
+        throw new AssertionError("no name is due at second " + second);
     }
 
     private JsonNode runs() {

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * each executes a run, one is killed, one disconnected and one drained; then all rejoin. {@code
  * -Plong} also targets other nodes, including the leader, and adds one-way disconnections.
  */
-@Tag("long")
 final class FiveNodesIT {
 
     private static final int NODES = 5;
@@ -34,8 +32,8 @@ final class FiveNodesIT {
     /** Runs per round; some that find no free node wait. */
     private static final int RUNS = LONG ? 20 : NODES;
 
-    /** Several times the timeout after which a node is considered lost. */
-    private static final Duration PATIENCE = Duration.ofMinutes(LONG ? 5 : 2);
+    /** Far longer than the default lease, which this test uses, to allow for a busy machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private static final List<String> ROWS = List.of("id", "a", "b", "c");
 
@@ -165,7 +163,7 @@ final class FiveNodesIT {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - end).as("%s in time", what).isNegative();
-            Thread.sleep(300);
+            Thread.sleep(1000);
         }
     }
 
@@ -209,7 +207,7 @@ final class FiveNodesIT {
                     @Step("Await")
                     static Item await(Item item) throws InterruptedException {
                         while (!java.nio.file.Files.exists(java.nio.file.Path.of("%s"))) {
-                            Thread.sleep(50);
+                            Thread.sleep(200);
                         }
                         return item;
                     }
@@ -222,6 +220,7 @@ final class FiveNodesIT {
                 id = "busy"
                 [policy]
                 isolation = "process"
+                reuse-slices = true
                 [quota]
                 slices = 30
                 cpu = 60

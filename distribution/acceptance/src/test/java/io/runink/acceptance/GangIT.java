@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,7 @@ final class GangIT {
 
     private static final int ROWS = 200_000;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private static final String CONTRACT =
             """
@@ -92,6 +91,8 @@ final class GangIT {
         }
         first = nodes.getFirst();
         awaitAllReady();
+        // Few slices here could be reused, and warming replacements costs more than it saves.
+        first.run("config", "set", "agent", "idle-slices-mib", "0").exits(0);
         cores = members(_ -> true).getFirst().path("cpuMillis").asInt() / 1_000;
         large = "@requires(cpu=%d)".formatted(cores / 2 + 1);
         first.write("Item.java", CONTRACT.replace("FOLDER", temporary.toString()));
@@ -104,7 +105,7 @@ final class GangIT {
                     .append(i)
                     .append('\n');
         }
-        first.write("items.csv", rows.toString());
+        first.write("items.csv", "id,amount,note\n1,1,one\n");
         herd("walled", FiveCommandsTest.level());
         // Its steps may read the test's files.
         herd("open", "process");
@@ -112,6 +113,7 @@ final class GangIT {
         // Once all know it, they are chosen by name.
         first.run(chain("known", "open", "")).exits(0);
         await("all see the folder", () -> members(it -> !it.path("folders").isEmpty()).size() == 3);
+        first.write("items.csv", rows.toString());
     }
 
     private static void herd(String name, String isolation) throws IOException {
@@ -157,7 +159,7 @@ final class GangIT {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - end).as("%s in time", what).isNegative();
-            Thread.sleep(200);
+            Thread.sleep(500);
         }
     }
 
@@ -265,7 +267,6 @@ final class GangIT {
     }
 
     @Test
-    @Tag("long")
     void theFailureOfAGuestIsTheCauseAndNotTheEdgesThatBreakWithIt() throws IOException {
         JsonNode report =
                 first.run(chain("halted", "open", large, "Lower", "Halt")).exits(5).json();
@@ -276,8 +277,8 @@ final class GangIT {
     }
 
     @Test
-    @Tag("long")
     void aRunBeginsAnewWithoutTheNodeOfAGuestThatIsKilledHalfWay() throws Exception {
+        first.run("config", "set", "cluster", "lease-seconds", "12").exits(0);
         Process command = first.start(chain("lost", "open", large, "Lower", "Await"));
         Runi guest = nodes.get(1);
         try {
@@ -294,6 +295,7 @@ final class GangIT {
         JsonNode report = first.result(command).exits(0).json();
         guest.run("server", "start").exits(0);
         awaitAllReady();
+        first.run("config", "unset", "cluster", "lease-seconds").exits(0);
 
         assertThat(told(report)).contains("slice 'step2' on 'n3'");
         assertThat(first.folder().resolve("lost").toFile().list())

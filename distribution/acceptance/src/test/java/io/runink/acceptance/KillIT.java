@@ -9,14 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that killing a serverless run leaves nothing behind and is recorded correctly in the Barn.
- * {@link FaultIT} covers server runs in every build.
+ * {@link FaultIT} covers server runs.
  */
-@EnabledIfSystemProperty(named = "runink.long", matches = "true")
 final class KillIT {
 
     @TempDir static Path files;
@@ -30,7 +28,7 @@ final class KillIT {
     static void makeRows() throws IOException {
         Runi shared = Trade.workspace(SharedServer.in(folder()));
         Trade.compile(shared).exits(0);
-        Trade.synth(shared, "--rows", "400000", "--invalid", "2").exits(0);
+        Trade.synth(shared, "--rows", Sample.LONG ? "400000" : "200000", "--invalid", "2").exits(0);
     }
 
     private static Path folder() throws IOException {
@@ -96,17 +94,18 @@ final class KillIT {
 
     /** Waits until rows are written, and returns the slices. Slices start before they have work. */
     private List<Long> atWork(Process command) throws Exception {
-        List<Long> slices = Slices.await(command, 3);
-        for (int i = 0; i < 3_000 && command.isAlive() && staged() == 0; i++) {
-            Thread.sleep(10);
+        for (int i = 0; i < 9_000 && command.isAlive() && staged() == 0; i++) {
+            Thread.sleep(20);
         }
+        assertThat(staged()).as("bytes staged by: %s", runi.said(command)).isPositive();
+        List<Long> slices = Slices.await(command, 3);
         assertThat(command.isAlive()).as("the run was still at work").isTrue();
         return slices;
     }
 
     private static void theyEnd(List<Long> slices) throws InterruptedException {
         for (long slice : slices) {
-            for (int i = 0; i < 250 && ProcessHandle.of(slice).isPresent(); i++) {
+            for (int i = 0; i < 1_500 && ProcessHandle.of(slice).isPresent(); i++) {
                 Thread.sleep(20);
             }
             assertThat(ProcessHandle.of(slice)).isEmpty();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,11 +31,22 @@ final class QueueIT {
                     Thread.sleep(600_000);
                     return item;
                 }
+
+                @Step("Await")
+                static Item await(Item item) throws InterruptedException {
+                    while (!java.nio.file.Files.exists(java.nio.file.Path.of("GATE"))) {
+                        Thread.sleep(50);
+                    }
+                    return item;
+                }
             }
             """;
 
     /** The default quota allows four. */
     private static final int RUNS_MAX = 10;
+
+    private static final int POLLS_MAX = 400;
+    private static final long POLL_MILLIS = 300;
 
     @TempDir Path temporary;
 
@@ -45,15 +55,19 @@ final class QueueIT {
     @BeforeEach
     void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        Files.writeString(runi.folder().resolve("Items.java"), CONTRACT);
+        runi.write("Items.java", CONTRACT.replace("GATE", temporary.resolve("gate").toString()));
         Files.writeString(runi.folder().resolve("items.csv"), "id\n1\n2\n3\n");
         runi.run("server", "start").exits(0);
+        // No run here would use a warm slice.
+        runi.run("config", "set", "agent", "idle-slices-mib", "0").exits(0);
+        herds(FiveCommandsTest.level());
+    }
+
+    private void herds(String isolation) throws IOException {
         for (String herd : List.of("greedy", "calm")) {
             Path file = runi.folder().resolve(herd + ".herd.toml");
             Files.writeString(
-                    file,
-                    "id = \"%s\"\n[policy]\nisolation = \"%s\"\n"
-                            .formatted(herd, FiveCommandsTest.level()));
+                    file, "id = \"%s\"\n[policy]\nisolation = \"%s\"\n".formatted(herd, isolation));
             runi.run("herd", "apply", file.toString()).exits(0);
         }
     }
@@ -86,10 +100,11 @@ final class QueueIT {
 
     /** With 16 runs of one herd and 4 of another, none is rejected and the 4 do not run last. */
     @Test
-    @Tag("long")
     void whatIsSubmittedAtOnceRunsOneAfterTheOther() throws Exception {
-        compile("greedy", "");
-        compile("calm", "");
+        // The order does not depend on isolation, and threads avoid starting 60 JVMs.
+        herds("none");
+        compile("greedy", "  @step(\"Await\")\n");
+        compile("calm", "  @step(\"Await\")\n");
         Map<String, Process> commands = new LinkedHashMap<>();
         for (int i = 0; i < 20; i++) {
             String herd = i % 5 == 4 ? "calm" : "greedy";
@@ -104,6 +119,12 @@ final class QueueIT {
                             "items=csv://" + output,
                             "--json"));
         }
+        // No run ends until all are queued, so the order of their arrival does not matter.
+        for (int i = 0; i < POLLS_MAX && runs().size() < commands.size(); i++) {
+            Thread.sleep(POLL_MILLIS);
+        }
+        assertThat(runs()).hasSize(20).anyMatch(it -> it.path("status").asText().equals("pending"));
+        Files.createFile(temporary.resolve("gate"));
         List<FileTime> greedy = new ArrayList<>();
         List<FileTime> calm = new ArrayList<>();
         for (Map.Entry<String, Process> command : commands.entrySet()) {
@@ -116,8 +137,9 @@ final class QueueIT {
                     .add(Files.getLastModifiedTime(output));
         }
 
-        JsonNode runs = runi.run("runs", "list", "--json").exits(0).json().path("runs");
-        assertThat(runs).hasSize(20).allMatch(it -> it.path("status").asText().equals("completed"));
+        assertThat(runs())
+                .hasSize(20)
+                .allMatch(it -> it.path("status").asText().equals("completed"));
         assertThat(calm.stream().max(FileTime::compareTo).orElseThrow())
                 .isLessThan(greedy.stream().max(FileTime::compareTo).orElseThrow());
     }
@@ -167,37 +189,37 @@ final class QueueIT {
         runi.run("runs", "cancel", waits).exits(0);
     }
 
+    private JsonNode runs() {
+        return runi.run("runs", "list", "--json").exits(0).json().path("runs");
+    }
+
     private Runi.Result atOnce() {
         return runi.run("run", "--dag", "dags/greedy.jar", "--detach", "--now", "--json");
     }
 
     /** Returns the newest active run once there are more than the given number. */
     private String running(int more) throws InterruptedException {
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < POLLS_MAX; i++) {
             List<String> running = new ArrayList<>();
-            runi.run("runs", "list", "--json")
-                    .exits(0)
-                    .json()
-                    .path("runs")
-                    .forEach(it -> {
-                        if (it.path("status").asText().equals("running")) {
-                            running.add(it.path("run").asText());
-                        }
-                    });
+            runs().forEach(it -> {
+                if (it.path("status").asText().equals("running")) {
+                    running.add(it.path("run").asText());
+                }
+            });
             if (running.size() > more) {
                 return running.getFirst();
             }
-            Thread.sleep(200);
+            Thread.sleep(POLL_MILLIS);
         }
         throw new AssertionError("no run started");
     }
 
     private String ended(String run) throws InterruptedException {
         String status = "";
-        for (int i = 0; i < 100 && !status.equals("cancelled"); i++) {
+        for (int i = 0; i < POLLS_MAX && !status.equals("cancelled"); i++) {
             status =
                     runi.run("runs", "show", run, "--json").exits(0).json().path("status").asText();
-            Thread.sleep(200);
+            Thread.sleep(POLL_MILLIS);
         }
         return status;
     }

@@ -12,8 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * built from this repository, unless {@code -Drunink.released=FOLDER} (the first) or {@code
  * -Drunink.previous=FOLDER} (the second) names a distribution.
  */
-@EnabledIfSystemProperty(named = "runink.long", matches = "true")
+@Tag("long")
 final class RollingUpgradeIT {
 
     /** The first release. */

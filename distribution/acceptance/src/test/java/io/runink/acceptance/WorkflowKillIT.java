@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -208,7 +209,9 @@ final class WorkflowKillIT {
             kills++;
             lock("SELECT pg_advisory_unlock_all()");
             // The next point must not mistake a killed task for one that has reached its gate.
+            Instant deadline = Instant.now().plus(PROGRESS_MAX);
             while (atGate()) {
+                assertThat(Instant.now()).as("the gate is empty in time").isBefore(deadline);
                 Thread.sleep(20);
             }
         }
@@ -245,6 +248,10 @@ final class WorkflowKillIT {
         if (kills < KILLS_PER_WORKFLOW) {
             runi.run("server", "start").exits(0);
         }
+        if (trial == 0) {
+            // Warm slices would be killed before they are used.
+            runi.run("config", "set", "agent", "idle-slices-mib", "0").exits(0);
+        }
         long pid = runi.run("server", "status", "--json").exits(0).json().path("pid").asLong();
         return ProcessHandle.of(pid).orElseThrow();
     }
@@ -275,7 +282,7 @@ final class WorkflowKillIT {
     private void finishWorkflow() throws Exception {
         Instant deadline = Instant.now().plus(PROGRESS_MAX);
         while (!completed(deadline)) {
-            Thread.sleep(500);
+            Thread.sleep(1000);
         }
     }
 
@@ -320,8 +327,13 @@ final class WorkflowKillIT {
     }
 
     private boolean atGate() throws SQLException {
-        return !database.query("SELECT pid FROM pg_locks WHERE classid = 44 AND NOT granted")
-                .isEmpty();
+        // A new connection for each poll would cost more CPU time than the tasks.
+        try (Statement statement = gates.createStatement();
+                ResultSet waiting =
+                        statement.executeQuery(
+                                "SELECT pid FROM pg_locks WHERE classid = 44 AND NOT granted")) {
+            return waiting.next();
+        }
     }
 
     /** Serves {@code /GATE/TRIAL}. It ignores idempotency keys, so a repeated request counts. */
