@@ -47,7 +47,11 @@ import java.util.Optional;
                 "A source is read in one snapshot; with 'since', only the rows that changed since"
                         + " the last committed run. A sink writes the rows of a run in one"
                         + " transaction, exactly once, even if the commit is retried.",
-        configuration = {PostgresConfiguration.BATCH_ROWS, PostgresConfiguration.SPLIT_BLOCKS},
+        configuration = {
+            PostgresConfiguration.BATCH_ROWS,
+            PostgresConfiguration.SPLIT_BLOCKS,
+            PostgresConfiguration.COMMIT_IDLE_SECONDS
+        },
         sourceOptions = {
             ConnectionOptions.USER,
             ConnectionOptions.TLS,

@@ -1,9 +1,15 @@
 package io.runink.connector.postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.connector.postgres.server.Transactions;
+import io.runink.relational.Connections;
 import io.runink.tck.RemotePromises;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PostgresConnectorIT {
@@ -16,9 +22,11 @@ final class PostgresConnectorIT {
     }
 
     @Test
-    @Tag("long")
     void aFrozenCommitterBlocksNoOther() {
-        promises("replace").within(Duration.ofMinutes(10)).verifyTakeover();
+        promises("replace")
+                .setting("commit-idle-seconds", 2)
+                .within(Duration.ofMinutes(10))
+                .verifyTakeover();
     }
 
     private static RemotePromises promises(String mode) {
@@ -32,5 +40,20 @@ final class PostgresConnectorIT {
                 .sinkOption("user", PostgresServer.USER)
                 .sinkOption("tls", "off")
                 .sinkOption("mode", mode);
+    }
+
+    @Test
+    void anIdleCommitEndsAfterThirtySecondsUnlessConfigured() throws SQLException {
+        assertThat(idleTimeout(Map.of())).isEqualTo("30s");
+        assertThat(idleTimeout(Map.of("commit-idle-seconds", "45"))).isEqualTo("45s");
+    }
+
+    private static String idleTimeout(Map<String, String> configuration) throws SQLException {
+        try (Connection connection = PostgresServer.shared().connect()) {
+            connection.setAutoCommit(false);
+            Transactions.beginCommit(connection, configuration);
+            return Connections.ask(connection, "SHOW idle_in_transaction_session_timeout")
+                    .orElseThrow();
+        }
     }
 }

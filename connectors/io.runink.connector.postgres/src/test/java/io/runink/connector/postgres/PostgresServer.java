@@ -124,6 +124,8 @@ public final class PostgresServer {
                 "--encoding=UTF8",
                 "--locale=C",
                 "--no-sync",
+                // The default of 4096 dominates the cost of a connection.
+                "--set=scram_iterations=16",
                 "--username=" + USER,
                 "--pwfile=" + password);
         Files.writeString(
@@ -261,7 +263,9 @@ public final class PostgresServer {
 
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://localhost:" + port + "/" + DATABASE, USER, PASSWORD);
+                "jdbc:postgresql://localhost:" + port + "/" + DATABASE + "?sslmode=disable",
+                USER,
+                PASSWORD);
     }
 
     /** Runs statements as the administrator. */

@@ -3,6 +3,7 @@ package io.runink.connector.postgres.server;
 import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 
 /**
  * Begins transactions. Every statement runs in one, and every setting ends with it: behind a pooler
@@ -29,7 +30,9 @@ public final class Transactions {
             """;
 
     /** Shorter than the lock timeout, so that a waiting transaction outlasts an abandoned one. */
-    private static final String IDLE = ";SET LOCAL idle_in_transaction_session_timeout = '30s'";
+    private static final int IDLE_SECONDS = 30;
+
+    private static final String IDLE = ";SET LOCAL idle_in_transaction_session_timeout = ";
 
     private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED;";
 
@@ -49,7 +52,14 @@ public final class Transactions {
      * If its node freezes or is partitioned, the server ends it and so releases its locks.
      */
     public static void beginUninterrupted(Connection connection) throws SQLException {
-        Connections.run(connection, READ_COMMITTED + SETTINGS + IDLE);
+        Connections.run(connection, READ_COMMITTED + SETTINGS + IDLE + IDLE_SECONDS * 1_000);
+    }
+
+    /** Like {@link #beginUninterrupted}, with the timeout that is configured for commits. */
+    public static void beginCommit(Connection connection, Map<String, String> configuration)
+            throws SQLException {
+        int seconds = PostgresConfiguration.of(configuration).commitIdleSeconds();
+        Connections.run(connection, READ_COMMITTED + SETTINGS + IDLE + seconds * 1_000);
     }
 
     /** Begins a read-only transaction whose snapshot is taken by its first query. */

@@ -6,6 +6,7 @@ import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.CommitLog;
 import io.runink.relational.CommitTable;
 import io.runink.relational.Connections;
+import io.runink.spi.connector.SinkContext;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,9 +20,10 @@ final class CommitLogs {
      * Finds or creates the log, in a separate transaction. No table is created in a database with
      * publications: one might include it, and a subscriber stops at a table that it lacks.
      */
-    static CommitLog open(Connection connection, DatasetUri target, String issuer)
+    static CommitLog open(Connection connection, DatasetUri target, SinkContext context)
             throws SQLException {
-        Transactions.beginUninterrupted(connection);
+        Transactions.beginCommit(connection, context.configuration());
+        String issuer = context.issuer();
         CommitView view = CommitView.of(target, issuer);
         boolean useView =
                 view.exists(connection)

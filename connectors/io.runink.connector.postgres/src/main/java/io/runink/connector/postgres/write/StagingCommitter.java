@@ -36,7 +36,7 @@ public final class StagingCommitter implements SinkCommitter {
         Connection connection = login.open();
         try {
             commit.openLog(connection);
-            Transactions.beginUninterrupted(connection);
+            Transactions.beginCommit(connection, context.configuration());
             commit.begin(connection, token);
             Connections.run(connection, commit.clear().toArray(String[]::new));
             Connections.run(connection, commit.writes().toArray(String[]::new));

@@ -152,7 +152,7 @@ public final class StagingWriter implements TwoPhaseWriter {
             planned.options().at().ifPresent(filled::add);
             connection.commit();
 
-            CommitLog log = CommitLogs.open(connection, address, context.issuer());
+            CommitLog log = CommitLogs.open(connection, address, context);
             Transactions.beginUninterrupted(connection);
             log.require(connection);
             staging.create(connection, planned);

@@ -107,7 +107,7 @@ final class TableCommit {
 
     /** Finds or creates the commit log, in a separate transaction. */
     void openLog(Connection connection) throws SQLException {
-        log = CommitLogs.open(connection, address, context.issuer());
+        log = CommitLogs.open(connection, address, context);
     }
 
     /**

@@ -50,6 +50,7 @@ final class TableTransaction {
     private static final String FOREIGN_KEY_VIOLATION = "23503";
 
     private final Connection connection;
+    private final Map<String, String> configuration;
 
     /** Sorted by name, so that concurrent runs take their locks in the same order. */
     private final SortedMap<String, TableCommit> tables = new TreeMap<>();
@@ -65,6 +66,7 @@ final class TableTransaction {
 
     TableTransaction(Connection connection, List<SinkGroup.Member> members) {
         this.connection = connection;
+        this.configuration = members.getFirst().context().configuration();
         this.current = DatasetUri.parse(members.getFirst().context().uri());
         for (SinkGroup.Member it : members) {
             TableCommit table = new TableCommit(it.context(), it.prepared());
@@ -184,7 +186,7 @@ final class TableTransaction {
             current = table.address();
             table.openLog(connection);
         }
-        Transactions.beginUninterrupted(connection);
+        Transactions.beginCommit(connection, configuration);
         for (TableCommit table : tables.values()) {
             current = table.address();
             table.begin(connection, token);
