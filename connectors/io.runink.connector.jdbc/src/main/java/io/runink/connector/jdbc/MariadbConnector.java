@@ -21,7 +21,11 @@ import io.runink.spi.group.SourceGroup;
                 "MariaDB tables; sources can also read views and queries. You install the driver.",
         form = "HOST[:PORT]/DATABASE/TABLE",
         delivery = JdbcConnector.DELIVERY,
-        configuration = {JdbcConfiguration.BATCH_ROWS, JdbcConfiguration.SPLIT_KEYS},
+        configuration = {
+            JdbcConfiguration.BATCH_ROWS,
+            JdbcConfiguration.SPLIT_KEYS,
+            JdbcConfiguration.COMMIT_IDLE_SECONDS
+        },
         sourceOptions = {
             ConnectionOptions.USER,
             ConnectionOptions.TLS,

@@ -21,7 +21,11 @@ import io.runink.spi.connector.TextOptions;
                         + " Not tested with a real Oracle server.",
         form = "HOST[:PORT]/SERVICE/[SCHEMA.]TABLE",
         delivery = JdbcConnector.DELIVERY,
-        configuration = {JdbcConfiguration.BATCH_ROWS, JdbcConfiguration.SPLIT_KEYS},
+        configuration = {
+            JdbcConfiguration.BATCH_ROWS,
+            JdbcConfiguration.SPLIT_KEYS,
+            JdbcConfiguration.COMMIT_IDLE_SECONDS
+        },
         sourceOptions = {
             ConnectionOptions.USER,
             ConnectionOptions.TLS,

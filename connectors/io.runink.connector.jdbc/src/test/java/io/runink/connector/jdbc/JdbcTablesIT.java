@@ -43,7 +43,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The behavior of created, evolved and related tables that is specific to MySQL and MariaDB. */
@@ -120,9 +119,13 @@ final class JdbcTablesIT {
     }
 
     private record Tables(String scheme) implements TableSystem {
+        private MariadbServer server() {
+            return MariadbServer.of(scheme);
+        }
+
         @Override
         public String create() {
-            return SERVER.address(scheme, "t" + RUNS.incrementAndGet())
+            return server().address(scheme, "t" + RUNS.incrementAndGet())
                     .replace("/shop/", "/modes/");
         }
 
@@ -132,11 +135,11 @@ final class JdbcTablesIT {
 
         @Override
         public List<String> columns(String dataset) throws SQLException {
-            return SERVER.query(
-                    "SELECT column_name FROM information_schema.columns WHERE table_schema = 'modes'"
-                            + " AND table_name = '"
-                            + table(dataset)
-                            + "'");
+            return server().query(
+                            "SELECT column_name FROM information_schema.columns WHERE table_schema = 'modes'"
+                                    + " AND table_name = '"
+                                    + table(dataset)
+                                    + "'");
         }
 
         @Override
@@ -145,7 +148,7 @@ final class JdbcTablesIT {
             List<List<@Nullable String>> rows = new ArrayList<>();
             String select =
                     "SELECT `" + String.join("`, `", columns) + "` FROM modes." + table(dataset);
-            try (Connection connection = SERVER.connect();
+            try (Connection connection = server().connect();
                     Statement statement = connection.createStatement();
                     ResultSet found = statement.executeQuery(select)) {
                 while (found.next()) {
@@ -167,9 +170,9 @@ final class JdbcTablesIT {
 
         @Override
         public List<String> leftovers(String dataset) throws SQLException {
-            return SERVER.query(
-                    "SELECT table_name FROM information_schema.tables WHERE table_schema = 'modes'"
-                            + " AND table_name LIKE 'runink%' AND table_name <> 'runink_commits'");
+            return server().query(
+                            "SELECT table_name FROM information_schema.tables WHERE table_schema = 'modes'"
+                                    + " AND table_name LIKE 'runink%' AND table_name <> 'runink_commits'");
         }
     }
 
@@ -189,7 +192,6 @@ final class JdbcTablesIT {
     }
 
     @Test
-    @Tag("long")
     void theModesMatchTheModelWithTheMysqlDriver() {
         verifyTables(MysqlConnector::new, new Tables("mysql"));
     }

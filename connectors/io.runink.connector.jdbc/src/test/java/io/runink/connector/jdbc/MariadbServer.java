@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A MariaDB server on loopback, shared by a JVM's tests. Each test creates its own tables. */
+/**
+ * A MariaDB or MySQL server on loopback, shared by a JVM's tests. Each test creates its own tables.
+ */
 public final class MariadbServer {
 
     public static final String USER = "tester";
@@ -37,6 +39,16 @@ public final class MariadbServer {
                     "share/english/errmsg.sys",
                     "share/mariadb_system_tables.sql",
                     "share/mariadb_system_tables_data.sql");
+
+    private static final String ACCOUNT =
+            """
+            FLUSH PRIVILEGES;
+            SET NAMES utf8mb4;
+            CREATE USER '%s'@'%%' IDENTIFIED BY '%s';
+            GRANT ALL ON *.* TO '%s'@'%%' WITH GRANT OPTION;
+            CREATE DATABASE %s CHARACTER SET utf8mb4;
+            """
+                    .formatted(USER, PASSWORD, USER, DATABASE);
 
     private final Path folder;
     private final int port;
@@ -65,6 +77,30 @@ public final class MariadbServer {
 
     public static MariadbServer shared() {
         return Shared.SERVER;
+    }
+
+    /** Started on first use. */
+    private static final class Mysql {
+        static final MariadbServer SERVER = launch();
+
+        private static MariadbServer launch() {
+            try {
+                Path folder = Files.createTempDirectory("mysql");
+                int port = freePort();
+                MariadbServer server =
+                        new MariadbServer(folder, port, MysqlProcess.start(folder, port, ACCOUNT));
+                Runtime.getRuntime().addShutdownHook(new Thread(server::delete));
+                server.await();
+                return server;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** Returns the shared server of the product that a scheme names. MySQL's has no TLS. */
+    static MariadbServer of(String scheme) {
+        return scheme.equals("mysql") ? Mysql.SERVER : shared();
     }
 
     /** Starts an additional server. The caller must {@link #delete} it. */
@@ -120,6 +156,8 @@ public final class MariadbServer {
                                 "--innodb-undo-tablespaces=0",
                                 "--innodb-flush-method=nosync",
                                 "--innodb-doublewrite=0",
+                                "--innodb-flush-log-at-trx-commit=0",
+                                "--debug-no-sync",
                                 "--character-set-server=utf8mb4",
                                 "--skip-log-bin"));
         command.addAll(List.of(options));
@@ -133,16 +171,8 @@ public final class MariadbServer {
             statements.write("CREATE DATABASE mysql;\nUSE mysql;\n".getBytes(UTF_8));
             Files.copy(folder.resolve(FILES.get(2)), statements);
             Files.copy(folder.resolve(FILES.get(3)), statements);
-            String own =
-                    """
-                    FLUSH PRIVILEGES;
-                    SET NAMES utf8mb4;
-                    CREATE USER '%s'@'%%' IDENTIFIED BY '%s';
-                    GRANT ALL ON *.* TO '%s'@'%%' WITH GRANT OPTION;
-                    CREATE DATABASE %s CHARACTER SET utf8mb4;
-                    """
-                            .formatted(USER, PASSWORD, USER, DATABASE);
-            statements.write(own.getBytes(UTF_8));
+
+            statements.write(ACCOUNT.getBytes(UTF_8));
         }
         String said = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.onExit().join().exitValue() != 0) {
@@ -202,7 +232,11 @@ public final class MariadbServer {
 
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:mariadb://localhost:" + port + "/" + DATABASE + "?sslMode=disable",
+                "jdbc:mariadb://localhost:"
+                        + port
+                        + "/"
+                        + DATABASE
+                        + "?sslMode=disable&allowPublicKeyRetrieval=true",
                 USER,
                 PASSWORD);
     }

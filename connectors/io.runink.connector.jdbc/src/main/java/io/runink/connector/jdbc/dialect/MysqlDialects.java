@@ -74,8 +74,7 @@ public final class MysqlDialects {
                                             + OF_TABLE),
                             entry(Sql.NOW, "SELECT UTC_TIMESTAMP(6)"),
                             entry(Sql.HOLD, "SELECT GET_LOCK('{name}', 60)"),
-                            // Shorter than the lock timeouts, so that a waiting client succeeds.
-                            entry(Sql.IDLE_BRIEFLY, "SET wait_timeout = 30"),
+                            entry(Sql.IDLE_BRIEFLY, "SET wait_timeout = {seconds}"),
                             entry(Sql.IDLE_LONG, "SET wait_timeout = " + DAY),
                             entry(Sql.UNSHARE, "UNLOCK TABLES"),
                             entry(Sql.LIKE, "CREATE TABLE {staging} LIKE {target}"),

@@ -33,7 +33,7 @@ public enum Sql {
     MOMENT,
     /** Acquires the lock {@code {name}} until the connection closes, and returns 1 on success. */
     HOLD,
-    /** Makes the server close the connection, and so release its locks, soon after it goes idle. */
+    /** Makes the server close a connection that is idle for {@code {seconds}}, with its locks. */
     IDLE_BRIEFLY,
     /** Reverts {@link #IDLE_BRIEFLY}. */
     IDLE_LONG,

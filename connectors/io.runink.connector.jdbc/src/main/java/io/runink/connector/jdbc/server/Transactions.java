@@ -5,9 +5,13 @@ import io.runink.connector.jdbc.dialect.Statements;
 import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 
 /** Begins transactions and checks that tables support them. */
 public final class Transactions {
+
+    /** Shorter than the lock timeouts, so that a waiting client succeeds. */
+    private static final int IDLE_SECONDS = 30;
 
     private Transactions() {}
 
@@ -24,9 +28,23 @@ public final class Transactions {
      */
     public static void uninterrupted(Connection connection, DatasetUri server, boolean on)
             throws SQLException {
-        String set = server.dialect().statements().get(on ? Sql.IDLE_BRIEFLY : Sql.IDLE_LONG);
+        setIdleTimeout(connection, server, on ? Sql.IDLE_BRIEFLY : Sql.IDLE_LONG, IDLE_SECONDS);
+    }
+
+    /** Makes the statements of a commit {@link #uninterrupted}, with the configured timeout. */
+    public static void committing(
+            Connection connection, DatasetUri server, Map<String, String> configuration)
+            throws SQLException {
+        int seconds = JdbcConfiguration.of(configuration).commitIdleSeconds();
+        setIdleTimeout(connection, server, Sql.IDLE_BRIEFLY, seconds);
+    }
+
+    private static void setIdleTimeout(
+            Connection connection, DatasetUri server, Sql purpose, int seconds)
+            throws SQLException {
+        String set = server.dialect().statements().get(purpose);
         if (!set.isEmpty()) {
-            Connections.run(connection, set);
+            Connections.run(connection, Statements.fill(set, "seconds", Integer.toString(seconds)));
         }
     }
 

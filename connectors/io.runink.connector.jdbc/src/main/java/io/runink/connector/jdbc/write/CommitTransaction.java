@@ -51,7 +51,7 @@ final class CommitTransaction {
         Connection connection =
                 new ConnectionFactory(current, context.options(), context.secrets()).open();
         try {
-            Transactions.uninterrupted(connection, current, true);
+            Transactions.committing(connection, current, context.configuration());
             work.run(connection);
         } catch (SQLException e) {
             throw ServerFailures.of(e, current);
