@@ -87,10 +87,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Hosts the servlet of the test catalog. -->
     <dependency>
-      <groupId>com.adobe.testing</groupId>
-      <artifactId>s3mock</artifactId>
-      <version>${s3mock.version}</version>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>11.0.24</version>
       <scope>test</scope>
     </dependency>
     <!-- The catalog that Iceberg uses to test its own client. -->

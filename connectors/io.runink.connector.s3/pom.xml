@@ -64,13 +64,6 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- A real server for the tests. -->
-    <dependency>
-      <groupId>com.adobe.testing</groupId>
-      <artifactId>s3mock</artifactId>
-      <version>${s3mock.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>

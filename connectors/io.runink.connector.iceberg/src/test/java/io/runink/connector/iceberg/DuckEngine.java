@@ -22,16 +22,28 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.types.Types.NestedField;
+import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /** A second engine for the same tables: DuckDB for data files, Iceberg's library for metadata. */
 final class DuckEngine {
 
+    /** Shared, because starting a database takes longer than most queries. */
+    private static final DuckDBConnection DATABASE = open();
+
     private DuckEngine() {}
+
+    private static DuckDBConnection open() {
+        try {
+            return (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:");
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
     /** Runs statements and returns the rows of the last one as strings. */
     static List<List<@Nullable String>> query(String... statements) {
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+        try (Connection connection = DATABASE.duplicate();
                 Statement statement = connection.createStatement()) {
             for (int i = 0; i < statements.length - 1; i++) {
                 statement.execute(statements[i]);

@@ -19,7 +19,6 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class IcebergModelIT {
@@ -103,12 +102,11 @@ final class IcebergModelIT {
     }
 
     @Test
-    @Tag("long")
     void mergeAndHistoryMatchTheModel() {
         promises(new MissingTables(new LakeSystem(CatalogServer.shared())))
                 .histories(1, 1)
                 .within(Duration.ofMinutes(15))
-                .verifyTables();
+                .verifyTables(Boolean.getBoolean("runink.long") ? 10 : 3);
     }
 
     @Test
@@ -141,7 +139,6 @@ final class IcebergModelIT {
     }
 
     @Test
-    @Tag("long")
     void theSinkMatchesTheModel() {
         // This sink rejects no rows: a null in a required column fails the run.
         promises().verifySinkModel(List.of());

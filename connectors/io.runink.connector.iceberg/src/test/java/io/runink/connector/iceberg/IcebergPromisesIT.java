@@ -4,7 +4,6 @@ import io.runink.connector.parquet.ParquetConnector;
 import io.runink.connector.s3.ObjectStore;
 import io.runink.connector.s3.S3Connector;
 import io.runink.tck.RemotePromises;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the connector conformance tests. */
@@ -16,7 +15,6 @@ final class IcebergPromisesIT {
     }
 
     @Test
-    @Tag("long")
     void aFrozenCommitterPublishesNothingTwice() {
         promises().verifyTakeover();
     }

@@ -1,5 +1,7 @@
 package io.runink.connector.iceberg;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.runink.connector.s3.ObjectStore;
 import io.runink.tck.RemoteSystem;
 import java.util.ArrayList;
@@ -7,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.PartitionSpec;
@@ -23,6 +26,26 @@ record LakeSystem(CatalogServer server) implements RemoteSystem {
             new Schema(
                     Types.NestedField.optional(1, "id", Types.LongType.get()),
                     Types.NestedField.optional(2, "name", Types.StringType.get()));
+
+    /**
+     * By manifest list. Planning every snapshot again after each step would take quadratic time.
+     */
+    private static final Map<String, Keys> SNAPSHOTS = new ConcurrentHashMap<>();
+
+    /** The objects of a snapshot. */
+    private record Keys(Set<String> metadata, Set<String> data) {
+        static Keys of(Table table, Snapshot snapshot) {
+            Keys keys = new Keys(new HashSet<>(), new HashSet<>());
+            keys.metadata.add(StoreFiles.key(snapshot.manifestListLocation()));
+            snapshot.allManifests(table.io())
+                    .forEach(it -> keys.metadata.add(StoreFiles.key(it.path())));
+            for (FileScanTask it : DuckEngine.tasks(table, snapshot)) {
+                keys.data.add(StoreFiles.key(it.file().location()));
+                it.deletes().forEach(of -> keys.data.add(StoreFiles.key(of.location())));
+            }
+            return keys;
+        }
+    }
 
     private Table table(String dataset) {
         return server.table(dataset.substring(dataset.lastIndexOf('.') + 1));
@@ -65,11 +88,15 @@ record LakeSystem(CatalogServer server) implements RemoteSystem {
     public List<String> leftovers(String dataset) {
         Table table = table(dataset);
         Set<String> used = new HashSet<>();
+        Set<String> metadata =
+                Set.copyOf(
+                        ObjectStore.shared().keys(StoreFiles.key(table.location()) + "/metadata/"));
         for (Snapshot each : table.snapshots()) {
-            for (FileScanTask it : DuckEngine.tasks(table, each)) {
-                used.add(StoreFiles.key(it.file().location()));
-                it.deletes().forEach(of -> used.add(StoreFiles.key(of.location())));
-            }
+            Keys keys =
+                    SNAPSHOTS.computeIfAbsent(
+                            each.manifestListLocation(), _ -> Keys.of(table, each));
+            assertThat(metadata).containsAll(keys.metadata());
+            used.addAll(keys.data());
         }
         String folder = StoreFiles.key(table.location()) + "/data/";
         List<String> left = new ArrayList<>(ObjectStore.shared().keys(folder));

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** A proxy on loopback that adds what the test servers lack: permissions and vended credentials. */
 public final class Gateway implements AutoCloseable {
@@ -33,6 +34,10 @@ public final class Gateway implements AutoCloseable {
                     "keep-alive",
                     "transfer-encoding",
                     "accept-encoding");
+
+    /** The store knows neither the credentials nor the KMS keys that tests invent. */
+    private static final Pattern CONSUMED =
+            Pattern.compile("(?i)authorization|x-amz-(security-token|server-side-encryption.*)");
 
     private final HttpServer server;
     private final HttpClient client =
@@ -101,8 +106,7 @@ public final class Gateway implements AutoCloseable {
                             .method(request.method(), HttpRequest.BodyPublishers.ofByteArray(body));
             request.headers()
                     .forEach((name, values) -> {
-                        // S3Mock accepts only the KMS keys that it was started with.
-                        if (forwards(name) && !name.contains("server-side-encryption")) {
+                        if (forwards(name) && !CONSUMED.matcher(name).matches()) {
                             forwarded.header(name, values.getFirst());
                         }
                     });

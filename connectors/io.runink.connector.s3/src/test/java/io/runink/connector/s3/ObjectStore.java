@@ -1,8 +1,9 @@
 package io.runink.connector.s3;
 
-import com.adobe.testing.s3mock.S3MockApplication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -11,31 +12,41 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.catalina.connector.Connector;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.Banner;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Adobe S3Mock on loopback, which does not verify signatures. This class uses plain HTTP rather
- * than the connector's client.
+ * MinIO on loopback. Its buckets accept unsigned requests, and those that are signed with {@link
+ * #USER} and {@link #SECRET}. This class uses plain HTTP rather than the connector's client.
  */
 public final class ObjectStore {
 
     public static final String BUCKET = "lake";
 
-    private final Path folder;
-    private final ConfigurableApplicationContext server;
-    private final HttpClient client = HttpClient.newHttpClient();
+    /** The only access key ID. */
+    public static final String USER = "tester";
 
-    private ObjectStore(Path folder, ConfigurableApplicationContext server) {
+    public static final String SECRET = "a secret access key";
+
+    private static final int START_SECONDS_MAX = 120;
+
+    private final Path folder;
+    private final int port;
+    private final Process server;
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private int tlsPort;
+
+    private ObjectStore(Path folder, int port, Process server) {
         this.folder = folder;
+        this.port = port;
         this.server = server;
     }
 
@@ -48,7 +59,8 @@ public final class ObjectStore {
             try {
                 ObjectStore store = start();
                 Runtime.getRuntime().addShutdownHook(new Thread(store::stop));
-                store.request("PUT", BUCKET, "");
+                store.await();
+                store.create(BUCKET);
                 return store;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -61,35 +73,94 @@ public final class ObjectStore {
     }
 
     private static ObjectStore start() throws IOException {
+        Path program = TestServers.program("minio");
         Path folder = Files.createTempDirectory("objects");
-        ConfigurableApplicationContext server =
-                new SpringApplicationBuilder(S3MockApplication.class)
-                        .bannerMode(Banner.Mode.OFF)
-                        .registerShutdownHook(false)
-                        // Its port without TLS would listen on all interfaces.
-                        .initializers(
-                                it -> it.getBeanFactory().addBeanPostProcessor(new LoopbackOnly()))
-                        .run(
-                                "--logging.level.root=ERROR",
-                                "--server.address=127.0.0.1",
-                                "--server.port=0",
-                                "--http.port=0",
-                                "--com.adobe.testing.s3mock.store.root=" + folder);
-        return new ObjectStore(folder, server);
+        int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        }
+        ProcessBuilder minio =
+                new ProcessBuilder(
+                        program.toString(),
+                        "server",
+                        "--address=127.0.0.1:" + port,
+                        folder.resolve("data").toString());
+        Map<String, String> environment = minio.environment();
+        environment.clear();
+        environment.put("HOME", folder.toString());
+        environment.put("MINIO_ROOT_USER", USER);
+        environment.put("MINIO_ROOT_PASSWORD", SECRET);
+        environment.put("MINIO_UPDATE", "off");
+        // The console would listen on all interfaces.
+        environment.put("MINIO_BROWSER", "off");
+        environment.put("MINIO_API_ODIRECT", "off");
+        // Otherwise it preallocates a gigabyte of buffers.
+        environment.put("MINIO_CI_CD", "on");
+        minio.redirectErrorStream(true).redirectOutput(folder.resolve("server.log").toFile());
+        return new ObjectStore(folder, port, minio.start());
     }
 
-    private static final class LoopbackOnly implements BeanPostProcessor {
-        @Override
-        public Object postProcessBeforeInitialization(Object bean, String name) {
-            if (bean instanceof Connector connector) {
-                connector.setProperty("address", "127.0.0.1");
+    private void await() throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
+        while (server.isAlive() && System.nanoTime() < deadline) {
+            try {
+                request("GET", "minio/health/cluster", "");
+                return;
+            } catch (UncheckedIOException e) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             }
-            return bean;
+        }
+        throw new IOException(
+                "MinIO did not start: " + Files.readString(folder.resolve("server.log")));
+    }
+
+    /** Creates a bucket that anyone may use. */
+    private void create(String bucket) {
+        signedPut(bucket, "");
+        signedPut(
+                bucket + "?policy=",
+                """
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+                 "Action": "s3:*", "Resource": ["arn:aws:s3:::%1$s", "arn:aws:s3:::%1$s/*"]}]}
+                """
+                        .formatted(bucket));
+    }
+
+    /** Uses curl, because other modules' tests have no signer on their class path. */
+    private void signedPut(String path, String body) {
+        try {
+            Process curl =
+                    new ProcessBuilder(
+                                    "curl",
+                                    "-q",
+                                    "-sS",
+                                    "--fail-with-body",
+                                    "--noproxy",
+                                    "*",
+                                    "-m60",
+                                    "-XPUT",
+                                    "--aws-sigv4",
+                                    "aws:amz:us-east-1:s3",
+                                    "-u" + USER + ":" + SECRET,
+                                    "-Hx-amz-content-sha256: UNSIGNED-PAYLOAD",
+                                    "-Hcontent-type: application/octet-stream",
+                                    "--data-raw",
+                                    body,
+                                    "http://127.0.0.1:" + port + "/" + path)
+                            .redirectErrorStream(true)
+                            .start();
+            String output =
+                    new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (curl.onExit().join().exitValue() != 0) {
+                throw new IOException("PUT " + path + ": " + output);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private void stop() {
-        server.close();
+        server.destroyForcibly().onExit().join();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -100,12 +171,19 @@ public final class ObjectStore {
     }
 
     public int port() {
-        return server.getBean(Connector.class).getLocalPort();
+        return port;
     }
 
-    /** Returns the TLS port, whose certificate is not signed by a CA. */
-    public int tlsPort() {
-        return Integer.parseInt(server.getEnvironment().getRequiredProperty("local.server.port"));
+    /** Returns a TLS port whose certificate is not signed by a CA. It serves no objects. */
+    public synchronized int tlsPort() {
+        if (tlsPort == 0) {
+            try {
+                tlsPort = UntrustedEndpoint.start(folder.resolve("server.p12"));
+            } catch (IOException | GeneralSecurityException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return tlsPort;
     }
 
     /** Returns the URI of a key. */
@@ -123,11 +201,6 @@ public final class ObjectStore {
                     client.send(
                             HttpRequest.newBuilder(
                                             URI.create("http://127.0.0.1:" + port() + "/" + path))
-                                    .header(
-                                            "Content-Type",
-                                            path.endsWith("?versioning")
-                                                    ? "application/xml"
-                                                    : "application/octet-stream")
                                     .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                                     .build(),
                             HttpResponse.BodyHandlers.ofByteArray());
@@ -167,10 +240,9 @@ public final class ObjectStore {
 
     /** Creates another bucket, with versioning. */
     void createVersioned(String bucket) {
-        request("PUT", bucket, "");
-        request(
-                "PUT",
-                bucket + "?versioning",
+        create(bucket);
+        signedPut(
+                bucket + "?versioning=",
                 "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
     }
 
@@ -185,7 +257,10 @@ public final class ObjectStore {
 
     /** Returns the keys of unfinished uploads with a prefix. */
     public List<String> uploads(String prefix) {
-        return all(request("GET", BUCKET + "?uploads&prefix=" + prefix, ""));
+        // MinIO treats a prefix as a whole key.
+        return all(request("GET", BUCKET + "?uploads", "")).stream()
+                .filter(it -> it.startsWith(prefix))
+                .toList();
     }
 
     private static List<String> all(byte[] xml) {

@@ -101,7 +101,7 @@ final class RestrictedStoreIT {
 
     @Test
     void etagsThatAreTooLongForTheBarnAreStoredInTheBucketUntilTheCommit() throws IOException {
-        // S3Mock enforces the minimum part size, so this store issues few but long ETags instead.
+        // MinIO enforces the minimum part size, so this store issues few but long ETags instead.
         String etag = "e".repeat(9_000);
         SinkFile file = file("many/", false);
         try (FakeStore fake =
@@ -128,7 +128,7 @@ final class RestrictedStoreIT {
         gateway.rejecting(_ -> "");
         SinkFile file = file("released/", true);
         String prepared = prepare(file, twoParts()).lines().findFirst().orElseThrow();
-        assertThat(prepared).matches("2 [0-9a-f-]+");
+        assertThat(prepared).matches("2 [0-9A-Za-z_-]+");
 
         commit(file, prepared);
 

@@ -3,7 +3,6 @@ package io.runink.connector.s3;
 import io.runink.connector.file.JsonConnector;
 import io.runink.tck.Promise;
 import io.runink.tck.RemotePromises;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class S3ConnectorIT {
@@ -11,11 +10,11 @@ final class S3ConnectorIT {
     private static RemotePromises promises(String name) {
         return new RemotePromises(S3Connector::new, new StoreSystem(ObjectStore.shared(), name))
                 .format(new JsonConnector())
-                .secret("key", "a secret access key")
-                .sourceOption("user", "reader")
+                .secret("key", ObjectStore.SECRET)
+                .sourceOption("user", ObjectStore.USER)
                 .sourceOption("tls", "off")
                 .sourceOption("since", "modified")
-                .sinkOption("user", "writer")
+                .sinkOption("user", ObjectStore.USER)
                 .sinkOption("tls", "off");
     }
 
@@ -25,13 +24,11 @@ final class S3ConnectorIT {
     }
 
     @Test
-    @Tag("long")
     void aFrozenCommitterNeverOverwritesALaterObject() {
         promises("taken-over.json").verifyTakeover();
     }
 
     @Test
-    @Tag("long")
     void anObjectKeepsWhatEveryConnectorPromises() {
         String reason = "the object is replaced, and a source reads it as it does any other";
         promises("all.json")

@@ -33,8 +33,8 @@ final class S3ModelIT {
     void theSourceMatchesTheModel() {
         new RemotePromises(S3Connector::new, new Folders())
                 .format(new JsonConnector())
-                .secret("key", "a secret access key")
-                .sourceOption("user", "reader")
+                .secret("key", ObjectStore.SECRET)
+                .sourceOption("user", ObjectStore.USER)
                 .sourceOption("tls", "off")
                 .sourceOption("since", "modified")
                 .verifySourceModel();

@@ -1,0 +1,161 @@
+package io.runink.connector.iceberg;
+
+import static io.runink.tck.StepSuite.contract;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.contract.Contract;
+import io.runink.connector.s3.ObjectStore;
+import io.runink.connector.s3.TestServers;
+import io.runink.spi.connector.SinkContext;
+import io.runink.spi.connector.TwoPhaseWriter;
+import io.runink.spi.connector.TwoPhaseWriter.Coverage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads the sink's tables with PyIceberg, which shares no code with it, even for metadata. */
+final class PyIcebergIT {
+
+    /** Prints the column types, then the rows. Explicit settings prevent any lookup by the SDK. */
+    private static final String SCAN =
+            """
+            import sys
+            from pyiceberg.catalog.rest import RestCatalog
+
+            catalog, store, user, secret, name = sys.argv[1:]
+            table = RestCatalog("test", **{
+                "uri": catalog,
+                "py-io-impl": "pyiceberg.io.pyarrow.PyArrowFileIO",
+                "s3.endpoint": store,
+                "s3.region": "us-east-1",
+                "s3.resolve-region": "false",
+                "s3.access-key-id": user,
+                "s3.secret-access-key": secret,
+            }).load_table(name)
+            print(*(it.field_type for it in table.schema().fields), sep="|")
+            for row in table.scan().to_arrow().to_pylist():
+                print(*row.values(), sep="|")
+            """;
+
+    private static final Contract PEOPLE = contract("id int32", "name string");
+
+    @TempDir Path home;
+
+    private final String table = "t" + UUID.randomUUID().toString().replace("-", "");
+    private int runs;
+
+    private void load(String options, Contract contract, String... rows) throws IOException {
+        SinkContext sink =
+                Lake.sink(
+                        table, "r" + ++runs, Map.of(), ("schema=evolve " + options).split(" ", -1));
+        String prepared;
+        try (TwoPhaseWriter writer = new IcebergConnector().writer(sink)) {
+            writer.describe(contract, List.of());
+            Lake.batches(contract, Lake.rows(rows), writer::write);
+            prepared = writer.review(writer.prepare(), Coverage.COMPLETE).prepared();
+        }
+        Lake.commit(sink, prepared, runs);
+    }
+
+    private List<String> scan() throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        TestServers.program("python3").toString(),
+                        "-Xutf8",
+                        "-c",
+                        SCAN,
+                        Lake.SERVER.address("").replace("iceberg:", "http:"),
+                        "http://127.0.0.1:" + ObjectStore.shared().port(),
+                        ObjectStore.USER,
+                        ObjectStore.SECRET,
+                        "sales." + table);
+        builder.environment().clear();
+        builder.environment().put("HOME", home.toString());
+        builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
+        Path output = home.resolve("output");
+        Path errors = home.resolve("errors");
+        Process python =
+                builder.redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
+        try {
+            assertThat(python.waitFor(3, TimeUnit.MINUTES)).as("PyIceberg has finished").isTrue();
+        } finally {
+            python.destroyForcibly();
+        }
+        assertThat(python.exitValue()).as("%s", Files.readString(errors)).isZero();
+        return Files.readAllLines(output);
+    }
+
+    @Test
+    void appendedRowsAreReadAcrossASchemaChange() throws Exception {
+        load("mode=append", PEOPLE, "1|a", "2|-");
+        load(
+                "mode=append",
+                contract("id int64", "name string", "day date"),
+                "5000000000|c|2026-01-31");
+
+        assertThat(scan())
+                .containsExactlyInAnyOrder(
+                        "long|string|date", "1|a|None", "2|None|None", "5000000000|c|2026-01-31");
+    }
+
+    @Test
+    void replacedRowsAreGone() throws Exception {
+        load("mode=append", PEOPLE, "1|a", "2|b");
+        load("mode=replace", PEOPLE, "3|c");
+
+        assertThat(scan()).containsExactly("int|string", "3|c");
+    }
+
+    @Test
+    void thePositionDeletesOfAMergeAreApplied() throws Exception {
+        load("mode=merge key=id", PEOPLE, "1|a", "2|b", "3|c", "4|d");
+        load("mode=merge key=id", PEOPLE, "1|a", "2|changed", "4|d", "5|e");
+
+        assertThat(Lake.SERVER.table(table).currentSnapshot().summary())
+                .containsEntry("added-position-deletes", "2");
+        assertThat(scan())
+                .containsExactlyInAnyOrder("int|string", "1|a", "2|changed", "4|d", "5|e");
+    }
+
+    @Test
+    void typesAndValuesAreExact() throws Exception {
+        Contract contract =
+                contract(
+                        "s string",
+                        "b boolean",
+                        "i8 int8",
+                        "i64 int64",
+                        "f32 float32",
+                        "f64 float64",
+                        "d decimal(9,2)",
+                        "wide decimal(38,10)",
+                        "day date",
+                        "t time",
+                        "at timestamp",
+                        "bin bytes");
+        String same =
+                "|-128|-9223372036854775808|1.5|0.1|-1234567.89"
+                        + "|1234567890123456789012345678.0123456789|1969-12-31|23:59:59.999999|";
+
+        load(
+                "mode=append",
+                contract,
+                "Zürich|true" + same + "2026-01-31T12:00:00.123456Z|AAH/",
+                "-" + "|-".repeat(11));
+
+        assertThat(scan())
+                .containsExactly(
+                        "string|boolean|int|long|float|double|decimal(9, 2)|decimal(38, 10)"
+                                + "|date|time|timestamptz|binary",
+                        "Zürich|True"
+                                + same
+                                + "2026-01-31 12:00:00.123456+00:00|b'\\x00\\x01\\xff'",
+                        "None" + "|None".repeat(11));
+    }
+}
