@@ -178,6 +178,8 @@ final class Relay implements AutoCloseable {
         void pass(Socket from, Socket to, boolean reply) {
             byte[] buffer = new byte[BUFFER_BYTES];
             try {
+                // Otherwise a message in two chunks waits 40 ms for a delayed acknowledgment.
+                from.setTcpNoDelay(true);
                 int count = from.getInputStream().read(buffer);
                 while (count >= 0) {
                     if (passed.incrementAndGet() == struck) {

@@ -25,7 +25,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.arrow.vector.VectorSchemaRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests sinks that each break one promise, and the messages that their authors see. */
@@ -401,7 +400,6 @@ final class RemoteSinkTrialsTest {
 
     /** Only killing the process reveals the fault: each commit is correct, even if repeated. */
     @Test
-    @Tag("long")
     void aCommitOfTwoStepsThatAKilledProcessLeavesHalfDone() throws IOException {
         try (ShelfServer server = new ShelfServer("swordfish")) {
             assertThatThrownBy(() ->

@@ -46,6 +46,8 @@ final class ClusterProxy implements AutoCloseable {
                 Socket client = listener.accept();
                 try {
                     Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+                    client.setTcpNoDelay(true);
+                    server.setTcpNoDelay(true);
                     Thread.ofVirtual().start(() -> requests(client, server));
                     Thread.ofVirtual().start(() -> answers(server, client));
                 } catch (IOException e) {

@@ -1,7 +1,6 @@
 package io.runink.connector.kafka;
 
 import io.runink.tck.ChangingSystem;
-import io.runink.tck.Promise;
 import io.runink.tck.RemotePromises;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,9 +77,6 @@ final class KafkaModelIT {
                             .sourceOption("login", "plain")
                             .sourceOption("tls", "off")
                             .within(Duration.ofMinutes(5));
-            if (!Boolean.getBoolean("runink.long")) {
-                promises.without(Promise.BROKEN_INPUT, "Clients wait before they reconnect.");
-            }
             promises.verifySourceModel();
         }
     }

@@ -201,6 +201,11 @@ public final class KafkaServer {
         client.put("metadata.recovery.strategy", "none");
         client.put("isolation.level", "read_committed");
         client.put("linger.ms", 0);
+        client.put("retry.backoff.ms", 10);
+        // Closing a consumer waits for its last fetch.
+        client.put("fetch.max.wait.ms", 10);
+        client.put("metric.reporters", "");
+        client.put("enable.metrics.push", false);
         return client;
     }
 

@@ -22,6 +22,7 @@ final class ServerCertificate {
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin/keytool")
                                             .toString(),
+                                    "-J-XX:TieredStopAtLevel=1",
                                     "-genkeypair",
                                     "-alias",
                                     "server",

@@ -22,6 +22,7 @@ import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.signature.BuiltinSignatures;
 import org.apache.sshd.common.util.security.SecurityUtils;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.channel.ChannelSessionFactory;
@@ -86,6 +87,7 @@ final class LoopbackServer implements AutoCloseable {
     LoopbackServer(Path root) throws IOException, GeneralSecurityException {
         this.root = root;
         server.setHost("127.0.0.1");
+        CoreModuleProperties.TCP_NODELAY.set(server, true);
         server.setKeyPairProvider(
                 KeyPairProvider.wrap(
                         SecurityUtils.loadKeyPairIdentities(

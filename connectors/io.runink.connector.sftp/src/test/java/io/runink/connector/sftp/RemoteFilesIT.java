@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -236,11 +237,25 @@ final class RemoteFilesIT {
                 Thread writer = Thread.ofPlatform().start(writes);
                 writes.get();
                 writer.join();
-                // The server's last answers are on their way.
-                Thread.sleep(20);
+                // The last 64 KiB are sent only when the file is prepared.
+                awaitUploaded((file + 1L) * rows.length - 64 * 1024);
                 assertThat(staged.prepare()).isEqualTo(Integer.toString(rows.length));
             }
         }
+    }
+
+    /** Waits until the server has stored a total number of bytes. */
+    private void awaitUploaded(long bytes) throws IOException, InterruptedException {
+        for (int i = 0; i < 6_000; i++) {
+            try (Stream<Path> files = Files.walk(server.file("out"))) {
+                if (files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum()
+                        >= bytes) {
+                    return;
+                }
+            }
+            Thread.sleep(10);
+        }
+        throw new AssertionError("the server has not received " + bytes + " bytes");
     }
 
     /** Closing fails too; the first failure is reported, with the second attached. */

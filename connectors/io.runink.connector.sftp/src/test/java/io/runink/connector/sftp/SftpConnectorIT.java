@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,6 @@ final class SftpConnectorIT {
     }
 
     @Test
-    @Tag("long")
     void aFileKeepsWhatEveryConnectorPromises() {
         String reason = "the file is replaced, and a source reads it as it does any other";
         promises("all.json")
