@@ -91,7 +91,7 @@
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
-      <version>11.0.24</version>
+      <version>${tomcat.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The catalog that Iceberg uses to test its own client. -->
