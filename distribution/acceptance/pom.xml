@@ -201,6 +201,8 @@
         <configuration>
           <!-- Many tests wait for leases, schedules or one thread, so that others can use the CPUs. -->
           <forkCount>${acceptance.forks}</forkCount>
+          <!-- A fixed order in which the longest classes, WarehouseIT and ClusterTrialIT, are not last. -->
+          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <runink.distribution>${project.basedir}/../assembly/target/runink</runink.distribution>
             <!-- For the projects that tests create and build. -->

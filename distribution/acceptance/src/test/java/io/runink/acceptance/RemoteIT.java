@@ -167,16 +167,18 @@ final class RemoteIT {
     }
 
     @Test
-    void nothingFromElsewhereNamesFilesBeyondTheFolderOfItsHerd() throws IOException {
+    void nothingFromElsewhereNamesFilesBeyondTheFolderOfItsHerd() throws Exception {
+        // A running kernel sends the requests, so that each need not boot one.
+        Runi client =
+                SharedServer.in(elsewhere.folder()).with("RUNINK_TOKEN", issuer.token("nightly"));
         for (String folder : List.of("herds/farm/../..", "herds/dairy", "/etc", "data")) {
             String dag = compiled(folder);
-            assertThat(elsewhere.run("run", "--dag", dag, "--server", url).exits(4).err())
+            assertThat(client.run("run", "--dag", dag, "--server", url).exits(4).err())
                     .contains("RNK-CLI-017", "expected a path under 'herds/farm'");
         }
         write(elsewhere, "in.csv", "id\n");
         for (String name : List.of("a/../../b", "/x.csv", "../x.csv", ".x")) {
-            elsewhere
-                    .run("server", "put", "--herd=farm", "--name", name, "in.csv", "--server", url)
+            client.run("server", "put", "--herd=farm", "--name", name, "in.csv", "--server", url)
                     .exits(2);
         }
     }
