@@ -241,6 +241,8 @@
     <profile>
       <id>long</id>
       <properties>
+        <!-- The soak tests assert times that require an idle machine. -->
+        <acceptance.forks>1</acceptance.forks>
         <acceptance.rows>3000000</acceptance.rows>
         <acceptance.trials>200</acceptance.trials>
       </properties>

@@ -465,6 +465,11 @@
     </dependency>
   </dependencies>
 
+  <properties>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
+    <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
+  </properties>
+
   <build>
     <plugins>
       <plugin>
@@ -538,6 +543,29 @@
               <descriptors>
                 <descriptor>src/main/assembly/runink.xml</descriptor>
               </descriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- ../stale compares sources with this time. A file edited during the build may not be in it. -->
+            <id>start-of-build</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>touch</executable>
+              <arguments>
+                <argument>-d</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>${project.build.directory}/runink</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

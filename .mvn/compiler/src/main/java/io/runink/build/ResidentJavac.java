@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.inject.Named;
 import javax.inject.Singleton;
 import org.codehaus.plexus.compiler.CompilerConfiguration;
@@ -35,6 +36,13 @@ public final class ResidentJavac extends JavacCompiler {
     @Override
     public String getCompilerId() {
         return ID;
+    }
+
+    /** Without a toolchain, uses Maven's JDK. The inherited search needs {@code JAVA_HOME}. */
+    @Override
+    protected String getJavacExecutable(CompilerConfiguration configuration) {
+        return Objects.requireNonNullElse(
+                configuration.getExecutable(), System.getProperty("java.home") + "/bin/javac");
     }
 
     @Override

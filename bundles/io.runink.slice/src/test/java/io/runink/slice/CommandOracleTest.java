@@ -164,7 +164,7 @@ final class CommandOracleTest {
     /**
      * Returns a Python program that runs a test script.
      *
-     * @param packages the directory of additional packages; empty for the standard library only
+     * @param interpreter the Python executable and its options
      */
     private Program python(String script, String... interpreter) throws IOException {
         Path file = folder.resolve(script);

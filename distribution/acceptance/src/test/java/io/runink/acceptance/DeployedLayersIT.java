@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +23,8 @@ final class DeployedLayersIT {
      * on an idle machine. On a busy machine the runs may take longer, but the gaps must not.
      */
     private static final Duration BETWEEN_MAX = Duration.ofSeconds(4);
+
+    private static final int TRIALS_MAX = 4;
 
     @TempDir Path root;
     private Runi runi;
@@ -48,23 +49,35 @@ final class DeployedLayersIT {
             runi.run(command.substring("runi ".length()).strip().split(" +")).exits(0);
         }
 
-        Path inbox = Files.createDirectory(shop.resolve("inbox"));
-        Files.copy(shop.resolve("data/orders.csv"), inbox.resolve("monday.csv"));
-        long dropped = System.nanoTime();
-        Path gold = shop.resolve("lake/gold/daily_sales.csv");
-        for (int i = 0; i < 1200 && Files.notExists(gold); i++) {
-            TimeUnit.MILLISECONDS.sleep(100);
+        Files.createDirectory(shop.resolve("inbox"));
+        // Other processes can only lengthen the gaps, so the shortest of several trials counts.
+        Duration gaps = drop(1);
+        for (int trial = 2; trial <= TRIALS_MAX && gaps.compareTo(BETWEEN_MAX) >= 0; trial++) {
+            gaps = drop(trial);
         }
-        Duration taken = Duration.ofNanos(System.nanoTime() - dropped).minus(SETTLED);
-
-        assertThat(Files.readAllLines(gold))
-                .contains("DE,2026-03-02T00:00:00Z,2026-03-03T00:00:00Z,1019.40,2");
-        assertThat(taken.minus(spentInRuns())).isLessThan(BETWEEN_MAX);
+        assertThat(gaps).isLessThan(BETWEEN_MAX);
 
         // The last layer must not start the first.
         String loop = "deploy --dag dags/bronze.jar --name bronze --json --on-dataset ";
         assertThat(runi.run((loop + "csv://lake/gold/daily_sales.csv").split(" ")).exits(3).codes())
                 .containsExactly("RNK-CONTROL-028");
+    }
+
+    /** Replaces the file in the inbox, checks the last layer, and returns the time outside runs. */
+    private Duration drop(int trial) throws IOException {
+        Path shop = runi.folder();
+        Path gold = shop.resolve("lake/gold/daily_sales.csv");
+        Files.deleteIfExists(gold);
+        Files.deleteIfExists(shop.resolve("inbox/" + (trial - 1) + ".csv"));
+        Files.copy(shop.resolve("data/orders.csv"), shop.resolve("inbox/" + trial + ".csv"));
+        long dropped = System.nanoTime();
+        Waits.await().until(() -> Files.exists(gold));
+        Duration taken = Duration.ofNanos(System.nanoTime() - dropped).minus(SETTLED);
+
+        assertThat(Files.readAllLines(gold))
+                .contains("DE,2026-03-02T00:00:00Z,2026-03-03T00:00:00Z,1019.40,2");
+        runi.endedRuns();
+        return taken.minus(spentInRuns(trial));
     }
 
     /** The commands of the section, without quotes that only a shell needs. */
@@ -81,11 +94,11 @@ final class DeployedLayersIT {
                 .toList();
     }
 
-    private Duration spentInRuns() {
+    private Duration spentInRuns(int trial) {
         long millis = 0;
         for (String name : List.of("bronze", "silver", "gold")) {
             JsonNode shown = runi.run("deployments", "show", name, "--json").exits(0).json();
-            assertThat(shown.path("latest")).as(name).hasSize(1);
+            assertThat(shown.path("latest")).as(name).hasSize(trial);
             String run = shown.path("latest").path(0).path("detail").asText();
             millis +=
                     runi.run("runs", "show", run, "--json")

@@ -97,7 +97,7 @@ final class DeploymentIT {
     }
 
     /** Returns a name that a spread of one minute delays to a given second. The hash is stable. */
-    private static String dueAt(long second) {
+    static String dueAt(long second) {
         for (int i = 0; i < 10_000; i++) {
             CRC32 hash = new CRC32();
             hash.update(("my-data-herd/trades" + i).getBytes(StandardCharsets.UTF_8));

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -63,8 +64,9 @@ final class NoticesIT {
         received.clear();
 
         // Its input does not exist.
-        runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--on-hook", "due").exits(0);
-        runi.run("fire", "due", "--key", "monday").exits(0);
+        String name = DeploymentIT.dueAt((Instant.now().getEpochSecond() + 5) % 60);
+        runi.run("deploy", "--dag", Trade.DAG, "--name", name, "--every", "1m", "--spread", "1m")
+                .exits(0);
         Waits.await().until(() -> !received.isEmpty());
         answer = 200;
         Waits.await().until(() -> received.size() >= 2);

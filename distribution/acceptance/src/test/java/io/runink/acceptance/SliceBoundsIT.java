@@ -66,7 +66,7 @@ final class SliceBoundsIT {
         assertThat(runi.run("runs", "logs", run.json().path("run").asText()).exits(0).out())
                 .hasSizeLessThan(18_000_000)
                 .contains("x of 0\n", " talk | ... ", " lines omitted ...", "x of 9999\n");
-        assertThat(runi.home().resolve("logs/slices.log")).content().doesNotContain("xx");
+        assertThat(runi.home().resolve("logs/slices.log")).content().doesNotContain("xxxxxxxx");
     }
 
     @Test

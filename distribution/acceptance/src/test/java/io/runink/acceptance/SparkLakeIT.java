@@ -172,7 +172,8 @@ final class SparkLakeIT {
             seen.addAll(writing ? lake.dataFiles(table) : lake.staged());
         }
         Optional<ProcessHandle> target = find(victim);
-        target.ifPresent(ProcessHandle::destroyForcibly);
+        assertThat(command.isAlive()).as("the run is still at work").isTrue();
+        assertThat(target.orElseThrow().destroyForcibly()).as("%s is killed", victim).isTrue();
         Runi.Result result = lake.runi.result(command);
         if (victim == Victim.NODE) {
             lake.runi.run("server", "start").exits(0);

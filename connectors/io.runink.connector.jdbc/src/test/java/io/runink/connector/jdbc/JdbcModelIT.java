@@ -15,16 +15,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JdbcModelIT {
-
-    private static final MariadbServer SERVER = MariadbServer.shared();
 
     /** Apart from the table numbers of other tests, which use the same databases. */
     private static final AtomicInteger TABLES = new AtomicInteger(1_000_000);
 
-    private record Tables(MariadbSystem system) implements ChangingSystem {
+    private record Tables(MariadbServer server, MariadbSystem system) implements ChangingSystem {
 
         private String table(String dataset) {
             return "kit_"
@@ -35,7 +33,7 @@ final class JdbcModelIT {
         @Override
         public String create() throws SQLException {
             String dataset = system.create();
-            SERVER.execute(
+            server.execute(
                     "ALTER TABLE "
                             + table(dataset)
                             + " MODIFY name varchar(9) NOT NULL CHECK (name <> 'forbidden'),"
@@ -46,7 +44,7 @@ final class JdbcModelIT {
         @Override
         public Transaction begin(String dataset, long id, String name, @Nullable Instant modified)
                 throws SQLException {
-            Connection connection = SERVER.connect();
+            Connection connection = server.connect();
             connection.setAutoCommit(false);
             try (PreparedStatement upsert =
                     connection.prepareStatement(
@@ -89,10 +87,11 @@ final class JdbcModelIT {
         }
     }
 
-    private static RemotePromises promises(String scheme) {
+    private static RemotePromises promises(String scheme, MariadbServer server) {
         Supplier<Connector> connector =
                 scheme.equals("mysql") ? MysqlConnector::new : MariadbConnector::new;
-        return new RemotePromises(connector, new Tables(new MariadbSystem(SERVER, scheme, TABLES)))
+        return new RemotePromises(
+                        connector, new Tables(server, new MariadbSystem(server, scheme, TABLES)))
                 .secret("password", MariadbServer.PASSWORD)
                 .sourceOption("user", MariadbServer.USER)
                 .sourceOption("tls", "off")
@@ -102,14 +101,15 @@ final class JdbcModelIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mariadb", "mysql"})
-    void theSourceMatchesTheModel(String scheme) {
-        promises(scheme).verifySourceModel();
+    @CsvSource({"mariadb, mariadb", "mysql, mariadb", "mysql, mysql"})
+    void theSourceMatchesTheModel(String scheme, String server) {
+        promises(scheme, MariadbServer.of(server)).verifySourceModel();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mariadb", "mysql"})
-    void theSinkMatchesTheModel(String scheme) {
-        promises(scheme).verifySinkModel(Arrays.asList(null, "far too long", "forbidden"));
+    @CsvSource({"mariadb, mariadb", "mysql, mariadb", "mysql, mysql"})
+    void theSinkMatchesTheModel(String scheme, String server) {
+        promises(scheme, MariadbServer.of(server))
+                .verifySinkModel(Arrays.asList(null, "far too long", "forbidden"));
     }
 }
