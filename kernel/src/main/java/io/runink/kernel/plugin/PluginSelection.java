@@ -7,11 +7,9 @@ import io.runink.kernel.plugin.store.AvailablePlugins;
 import io.runink.kernel.plugin.store.PluginPins;
 import io.runink.kernel.plugin.store.PluginStore;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** The installed, removed and pinned builds, as the values of {@link HomeSettings}. */
 final class PluginSelection {
@@ -19,9 +17,6 @@ final class PluginSelection {
     private final PluginRegistry registry;
     private final PluginStore store;
     private final AvailablePlugins available;
-
-    /** Read on first use, because that hashes every jar of the distribution. */
-    private @Nullable List<Plugin> catalogue;
 
     PluginSelection(PluginRegistry registry, PluginStore store, AvailablePlugins available) {
         this.registry = registry;
@@ -91,10 +86,7 @@ final class PluginSelection {
         return build.jar();
     }
 
-    private synchronized Optional<Plugin> bundled(String name) {
-        if (catalogue == null) {
-            catalogue = available.ofCatalogue();
-        }
-        return catalogue.stream().filter(it -> it.name().equals(name)).findFirst();
+    private Optional<Plugin> bundled(String name) {
+        return available.ofCatalogue().stream().filter(it -> it.name().equals(name)).findFirst();
     }
 }

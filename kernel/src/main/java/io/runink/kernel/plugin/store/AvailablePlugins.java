@@ -27,12 +27,8 @@ import org.slf4j.LoggerFactory;
  * repository} directory. That directory is searched recursively, so it may be a Maven repository,
  * unless it has an {@code index.xml}. A removed plugin that is in neither can be reinstalled by
  * name.
- *
- * @param catalogue the catalog directory
- * @param repository the repository directory, or a link to one that several homes share
- * @param removed the jars of plugins that an operator removed
  */
-public record AvailablePlugins(Path catalogue, Path repository, Supplier<List<Path>> removed) {
+public final class AvailablePlugins {
 
     private static final Logger LOG = LoggerFactory.getLogger(AvailablePlugins.class);
 
@@ -42,6 +38,32 @@ public record AvailablePlugins(Path catalogue, Path repository, Supplier<List<Pa
     private static final Comparator<Plugin> ORDER =
             Comparator.comparing(Plugin::name)
                     .thenComparing(AvailablePlugins::version, Comparator.reverseOrder());
+
+    private final Path catalogue;
+    private final Path repository;
+    private final Supplier<List<Path>> removed;
+
+    /** The state of the catalog's files when {@link #bundled} was read. */
+    private List<String> state = List.of();
+
+    private List<Plugin> bundled = List.of();
+
+    /**
+     * Creates the list without reading any jar.
+     *
+     * @param catalogue the catalog directory
+     * @param repository the repository directory, or a link to one that several homes share
+     * @param removed the jars of plugins that an operator removed
+     */
+    public AvailablePlugins(Path catalogue, Path repository, Supplier<List<Path>> removed) {
+        this.catalogue = catalogue;
+        this.repository = repository;
+        this.removed = removed;
+    }
+
+    public Path catalogue() {
+        return catalogue;
+    }
 
     private static Version version(Plugin plugin) {
         return Version.parseVersion(plugin.version());
@@ -66,12 +88,19 @@ public record AvailablePlugins(Path catalogue, Path repository, Supplier<List<Pa
         }
     }
 
-    /** Returns the distribution's plugins, sorted by name. */
-    public List<Plugin> ofCatalogue() {
-        return readable(PluginStore.jars(catalogue)).stream()
-                .map(PluginJar::plugin)
-                .sorted(ORDER)
-                .toList();
+    /**
+     * Returns the distribution's plugins, sorted by name. Every command in an environment needs
+     * them, and hashing their 33 MB takes 0.3 s, so they are read again only if a file has changed.
+     */
+    public synchronized List<Plugin> ofCatalogue() {
+        List<Path> jars = PluginStore.jars(catalogue);
+        List<String> now = jars.stream().map(PluginStore::change).toList();
+        // A jar that could not be read is tried again, because the cause may be temporary.
+        if (!now.equals(state) || bundled.size() < jars.size()) {
+            bundled = readable(jars).stream().map(PluginJar::plugin).sorted(ORDER).toList();
+            state = now;
+        }
+        return bundled;
     }
 
     private List<Plugin> all() {

@@ -262,7 +262,7 @@ public final class PluginStore {
     }
 
     /** Returns a line that changes with the file's content; only the OS can set the ctime. */
-    private static String change(Path jar) {
+    static String change(Path jar) {
         try {
             Map<String, Object> now = DigestCache.attributes(jar);
             return now.get("ctime") + " " + now.get("size") + " " + jar;

@@ -169,6 +169,21 @@ final class PluginStoreTest {
     }
 
     @Test
+    void theCatalogIsReadAgainOnlyIfAFileHasChanged() throws IOException {
+        catalogue("acme.a", "1.0.0");
+        AvailablePlugins available =
+                new AvailablePlugins(offered, folder.resolve("none"), List::of);
+        var first = available.ofCatalogue();
+        assertThat(available.ofCatalogue()).hasSize(1).isSameAs(first);
+
+        catalogue("acme.a", "1.1.0.with-another-size");
+        assertThat(available.ofCatalogue().getFirst().version()).startsWith("1.1.0");
+
+        Files.delete(offered.resolve("acme.a.jar"));
+        assertThat(available.ofCatalogue()).isEmpty();
+    }
+
+    @Test
     void replacesWhatCameFromAnOlderCatalogue() throws IOException {
         catalogue("acme.a", "1.0.0");
         follow();

@@ -13,6 +13,7 @@ import io.runink.authoring.contract.source.SourceAnnotation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Looks up checks in the installed plugins and in the catalog of installable plugins. */
 public final class InstalledChecks {
@@ -20,11 +21,13 @@ public final class InstalledChecks {
     private static final String OWN_PACKAGE = "io.runink.api.";
 
     private final List<CheckDescriptor> installed;
-    private final List<CheckDescriptor> catalogue;
+
+    /** Only errors need the catalog, which is slow to read in a new kernel. */
+    private final Supplier<List<CheckDescriptor>> catalogue;
 
     public InstalledChecks(Plugins plugins) {
         this.installed = checks(plugins.installed());
-        this.catalogue = checks(plugins.catalogue());
+        this.catalogue = () -> checks(plugins.catalogue());
     }
 
     private static List<CheckDescriptor> checks(List<Plugin> plugins) {
@@ -41,7 +44,7 @@ public final class InstalledChecks {
 
     /** Returns the check in the catalog that implements a rule kind. */
     Optional<CheckDescriptor> inCatalogue(String kind) {
-        return first(catalogue, check -> check.kind().equals(kind));
+        return first(catalogue.get(), check -> check.kind().equals(kind));
     }
 
     /** Returns the check for an annotation, or reports an error or warning and returns empty. */
@@ -51,7 +54,7 @@ public final class InstalledChecks {
         Optional<CheckDescriptor> check = forAnnotation(name);
         if (check.isEmpty()) {
             Optional<CheckDescriptor> other =
-                    first(catalogue, it -> it.annotations().contains(name));
+                    first(catalogue.get(), it -> it.annotations().contains(name));
             if (other.isPresent() || name.startsWith(OWN_PACKAGE)) {
                 String kind =
                         other.map(CheckDescriptor::kind)
