@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
+import java.util.regex.Pattern;
 
 /**
  * Maps the values of an ordered type to integers, called ticks: tick {@code n} is {@code n} steps
@@ -19,6 +20,12 @@ import java.time.temporal.ChronoUnit;
 public final class NumberLine {
 
     private static final BigInteger MICROS = BigInteger.valueOf(1_000_000);
+    private static final BigInteger FIRST_TIMESTAMP = micros(Instant.parse("0001-01-01T00:00:00Z"));
+    private static final BigInteger LAST_TIMESTAMP =
+            micros(Instant.parse("9999-12-31T23:59:59.999999Z"));
+
+    /** The characters of all ordered types except floating-point numbers. */
+    private static final Pattern EXACT = Pattern.compile("[-+:.0-9TZ]{1,40}");
 
     /** The smallest floating-point step is 2^-100, because smaller steps are unreadable. */
     private static final int POWER_MAX = 100;
@@ -100,7 +107,7 @@ public final class NumberLine {
             case DECIMAL -> BigInteger.TEN.pow(type.precision()).subtract(BigInteger.ONE);
             case DATE -> BigInteger.valueOf(LocalDate.of(9999, 12, 31).toEpochDay());
             case TIME -> BigInteger.valueOf(86_400_000_000L - 1);
-            case TIMESTAMP -> micros(Instant.parse("9999-12-31T23:59:59.999999Z"));
+            case TIMESTAMP -> LAST_TIMESTAMP;
             case STRING, BOOLEAN, BYTES, STRUCT, LIST, MAP ->
                     throw new IllegalStateException(type.toString());
         };
@@ -113,7 +120,7 @@ public final class NumberLine {
             case FLOAT32, FLOAT64, DECIMAL -> lastTick().negate();
             case DATE -> BigInteger.valueOf(LocalDate.of(1, 1, 1).toEpochDay());
             case TIME -> BigInteger.ZERO;
-            case TIMESTAMP -> micros(Instant.parse("0001-01-01T00:00:00Z"));
+            case TIMESTAMP -> FIRST_TIMESTAMP;
             case STRING, BOOLEAN, BYTES, STRUCT, LIST, MAP ->
                     throw new IllegalStateException(type.toString());
         };
@@ -165,7 +172,7 @@ public final class NumberLine {
     /** Whether a string is a valid value of the type. */
     boolean contains(String text) {
         try {
-            if (!type.kind().name().startsWith("FLOAT") && !text.matches("[-+:.0-9TZ]{1,40}")) {
+            if (!type.kind().name().startsWith("FLOAT") && !EXACT.matcher(text).matches()) {
                 return false;
             }
             BigDecimal number = number(text);
