@@ -41,7 +41,7 @@
     <!-- The duration of each target in distribution/fuzz, with -Plong. -->
     <fuzz.seconds>600</fuzz.seconds>
     <!-- Most modules' tests finish before the optimizing compiler pays off, and use half the CPU time without it. -->
-    <runink.test.pace>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages</runink.test.pace>
+    <runink.test.pace>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off</runink.test.pace>
 
     <!-- The framework and its services -->
     <felix.framework.version>7.0.5</felix.framework.version>
@@ -515,6 +515,7 @@
               <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
               <arg>-J-XX:+UseParallelGC</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
               <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>

@@ -29,8 +29,8 @@ final class ClientIT {
     void bothClientsAnswerAlikeAndSayIfTheServerIsLost() throws Exception {
         Runi runi = new Runi(Files.createDirectory(root.resolve("lake")));
         Runi java = new Runi(runi.folder()).with("RUNINK_CLIENT", "again");
-        runi.run("herd", "init", "lake").exits(0);
         runi.run("server", "start").exits(0);
+        runi.run("herd", "init", "lake").exits(0);
         try {
             for (List<String> command : COMMANDS) {
                 String[] words = command.toArray(String[]::new);

@@ -92,14 +92,15 @@ final class ConsoleIT {
     void peopleFindWhatWaitsForThemLookAtItsRowsAndPublishIt() throws Exception {
         runi = new Runi(Files.createDirectory(root.resolve("lake")));
         Browser browser = Browser.require();
+        String address = "127.0.0.1:" + Ports.free();
+        String outside = "http://127.0.0.1:" + Ports.free() + "/x/";
+        runi.run("server", "start", "--http", address, "--public-url", outside).exits(0);
         runi.run("herd", "init", "lake", "--empty").exits(0);
         runi.write("contracts/Positions.java", CONTRACT);
         runi.write("features/positions.dsl", SCENARIO);
         runi.write("positions.csv", ROWS);
         runi.write("prices.csv", "id,price\n1,5\n2,-7\n3,x\n");
-        String address = "127.0.0.1:" + Ports.free();
-        String outside = "http://127.0.0.1:" + Ports.free() + "/x/";
-        runi.run("server", "start", "--http", address, "--public-url", outside).exits(0);
+
         compile("Daily positions", "dag.jar");
         compile("Positions by day", "day.jar");
         compile("Prices", "prices.jar");

@@ -56,7 +56,8 @@ final class ContractVersionsIT {
     }
 
     private void workspace() throws IOException {
-        runi = new Runi(Files.createDirectories(root.resolve("shop"))).warm();
+        runi = new Runi(Files.createDirectories(root.resolve("shop")));
+        DedicatedServer.start(runi);
         runi.run("herd", "init", "shop", "--empty").exits(0);
         runi.write("Payment.java", PAYMENT);
         runi.write("payments.dsl", SCENARIO);

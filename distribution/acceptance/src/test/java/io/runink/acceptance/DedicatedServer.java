@@ -19,7 +19,9 @@ final class DedicatedServer implements AutoCloseable {
     /** Starts a server. The engine processes that it starts inherit the test JVM options. */
     static void start(Runi runi) {
         String options = runi.environment().getOrDefault("JDK_JAVA_OPTIONS", "");
-        runi.with("JDK_JAVA_OPTIONS", options + " " + Runi.PACE).run("server", "start").exits(0);
+        runi.with("JDK_JAVA_OPTIONS", options + " " + Runi.JAVA_OPTIONS)
+                .run("server", "start")
+                .exits(0);
         runi.without("JDK_JAVA_OPTIONS");
     }
 

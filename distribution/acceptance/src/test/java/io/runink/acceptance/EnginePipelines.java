@@ -87,7 +87,7 @@ final class EnginePipelines {
 
     /** Applies the herd with the grants of these engines. */
     static void grant(Runi runi, String... engines) throws IOException {
-        TestHerd.named("shop", runi).isolation("process").grant("engines", engines).apply();
+        TestHerd.named("shop", runi).grant("engines", engines).apply();
     }
 
     /** Writes near and distant duplicate keys, multi-line notes and malformed rows. */

@@ -69,7 +69,7 @@ final class FreshInstallation {
                 "CI",
                 "",
                 "MAVEN_OPTS",
-                Runi.PACE,
+                Runi.JAVA_OPTIONS,
                 "MAVEN_ARGS",
                 "");
     }

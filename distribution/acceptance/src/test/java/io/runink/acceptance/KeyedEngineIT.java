@@ -56,7 +56,7 @@ final class KeyedEngineIT {
     @BeforeEach
     void prepare() throws IOException {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        herd = TestHerd.in(folder).isolation("process").grant("engines", "parts").apply();
+        herd = TestHerd.in(folder).grant("engines", "parts").apply();
         runi = herd.runi();
         Files.writeString(folder.resolve("Order.java"), CONTRACT);
         Files.writeString(folder.resolve("orders.dsl"), SCENARIOS);

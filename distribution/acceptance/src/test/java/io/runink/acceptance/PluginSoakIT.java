@@ -192,8 +192,9 @@ final class PluginSoakIT {
     }
 
     /** Waits until a slice works with a build. */
-    private static void await(String build, Process running) {
+    private static void await(String build, Process running) throws InterruptedException {
         while (true) {
+            Thread.sleep(100);
             for (JsonNode slice : runi.run("slices", "list", "--json").json().path("slices")) {
                 if (slice.path("state").asText().equals("WORKING")
                         && slice.path("plugins").toString().contains(build)) {

@@ -77,12 +77,14 @@ final class RemotePathsIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.write("access/sign-in.toml", issuer.settings());
         runi.write("Row.java", CONTRACT);
+        // Thousands of requests make the optimizing compiler pay off.
+        runi.without("RUNINK_JAVA_OPTIONS");
         run("server start --http 127.0.0.1:0");
         api =
                 URI.create(run("server status --json").json().path("http").asText())
                         .resolve("api/v1/");
         for (String herd : List.of("farm", "dairy")) {
-            TestHerd.named(herd, runi).isolation("process").apply();
+            TestHerd.named(herd, runi).apply();
         }
         permit("farm", "engineer", List.of("farmer"));
         List<String> names = IntStream.range(0, ADMINISTRATORS).mapToObj(it -> "a" + it).toList();

@@ -150,7 +150,7 @@ final class RouteAccessIT {
             throws IOException {
 
         runi.write("herds/" + herd + "/in.csv", "id\na\n\"\"\n");
-        TestHerd.named(herd, runi).isolation("process").apply();
+        TestHerd.named(herd, runi).apply();
         String dag = compiled(herd, contract);
         String run = run(herd, "2026-01-01");
         String published = run(herd, "2026-01-03");

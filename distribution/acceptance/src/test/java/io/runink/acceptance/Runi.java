@@ -27,7 +27,7 @@ final class Runi {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Disables the optimizing compiler; most test servers exit before it pays off. */
-    static final String PACE = System.getProperty("runink.pace", "-XX:TieredStopAtLevel=1");
+    private static final String PACE = System.getProperty("runink.pace", "-XX:TieredStopAtLevel=1");
 
     /**
      * Compiles less of the startup code, as slices do. A cold command took a tenth less CPU time.
@@ -37,6 +37,9 @@ final class Runi {
                     + " -XX:Tier3CompileThreshold=8000"
                     + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
+    /** The options of the kernels and other JVMs that tests start. */
+    static final String JAVA_OPTIONS = Sample.LONG ? PACE : PACE + STARTUP;
+
     private static final Path TARGET = Path.of("target");
 
     /** Logs each command's duration, for tuning the tests. */
@@ -44,12 +47,7 @@ final class Runi {
 
     private final Path folder;
     private final Map<String, String> environment =
-            new HashMap<>(
-                    Map.of(
-                            "CI",
-                            "true",
-                            "RUNINK_JAVA_OPTIONS",
-                            Sample.LONG ? PACE : PACE + STARTUP));
+            new HashMap<>(Map.of("CI", "true", "RUNINK_JAVA_OPTIONS", JAVA_OPTIONS));
     private List<String> before = List.of();
     private List<String> program;
     private String input = "";

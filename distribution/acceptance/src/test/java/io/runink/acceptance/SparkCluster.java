@@ -16,11 +16,9 @@ final class SparkCluster implements AutoCloseable {
     /** These processes spend most of their short lives loading and verifying Spark's classes. */
     private static final List<String> QUICK_START =
             List.of(
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-XX:+UseTransparentHugePages",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:-BytecodeVerificationRemote");
+                    (Runi.JAVA_OPTIONS
+                                    + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote")
+                            .split(" "));
 
     private static final List<String> OPENED =
             List.of(
