@@ -501,7 +501,7 @@
           <version>${maven.compiler.version}</version>
           <configuration>
             <!-- One javac process serves all modules; see .mvn/compiler. -->
-            <compilerId>javac-resident</compilerId>
+            <compilerId>./javac</compilerId>
             <fork>true</fork>
             <release>${java.release}</release>
             <showWarnings>true</showWarnings>

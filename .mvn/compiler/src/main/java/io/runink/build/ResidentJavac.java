@@ -25,7 +25,11 @@ import org.codehaus.plexus.compiler.javac.JavacCompiler;
 @Singleton
 public final class ResidentJavac extends JavacCompiler {
 
-    static final String ID = "javac-resident";
+    /**
+     * The plugin looks for a program with this name in the {@code bin} directory of a toolchain,
+     * and {@code javac} is already the ID of the default compiler.
+     */
+    static final String ID = "./javac";
 
     /** The processes by command line. They exit with Maven. */
     private final Map<List<String>, JavacClient> processes = new HashMap<>();
