@@ -183,8 +183,10 @@ public record CgroupTree(Mode mode, Path memory, Path pids, Path cpu, Optional<P
      * in them. A leaf whose name has no owner is removed if it is empty and old.
      */
     public void sweep() {
+        // Each attempt to remove a leaf of another user would delay the start by several seconds.
+        List<Path> writable = folders().stream().filter(Files::isWritable).toList();
         Set<String> left = new TreeSet<>();
-        for (Path folder : folders()) {
+        for (Path folder : writable) {
             try (DirectoryStream<Path> leaves =
                     Files.newDirectoryStream(folder, CgroupOwner.PREFIX + "*")) {
                 for (Path leaf : leaves) {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses directories laid out like the kernel's; {@link EscapeIT} uses real cgroups. */
@@ -162,6 +163,26 @@ final class CgroupTreeTest {
         assertThat(CgroupOwner.of(base.resolve("runink-old"))).isEmpty();
         assertThat(left).doesNotExist();
         assertThat(List.of(own, other)).allSatisfy(it -> assertThat(it).exists());
+    }
+
+    /** Permissions do not restrict root, so only an ordinary user would reach the timeout. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aSweepDoesNotWaitForLeavesThatItMayNotRemove() throws Exception {
+        Process killed = new ProcessBuilder("/bin/sleep", "60").start();
+        killed.destroyForcibly().waitFor();
+        CgroupOwner gone = new CgroupOwner(CgroupOwner.self().namespace(), killed.pid());
+        for (int i = 0; i < 100; i++) {
+            Files.createDirectory(base.resolve(gone.leaf("slice-" + i)));
+        }
+        Files.setAttribute(base, "unix:mode", 040500);
+        try {
+            new CgroupTree(CgroupTree.Mode.V2, base, base, base, Optional.empty()).sweep();
+
+            assertThat(base.toFile().list()).hasSize(Files.isWritable(base) ? 0 : 100);
+        } finally {
+            Files.setAttribute(base, "unix:mode", 040700);
+        }
     }
 
     @Test
