@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs every benchmark, or the named ones, at a tiny size, without judging times.
+"""Runs every benchmark, or the named ones, at a tiny size, without evaluating times.
 
 The exit status is 1 if a benchmark fails or is not listed here, and otherwise 3 if a benchmark or
 a peer could not run. Requires a built distribution; README.md lists the other requirements.
