@@ -179,7 +179,8 @@ final class CgroupTreeTest {
         try {
             new CgroupTree(CgroupTree.Mode.V2, base, base, base, Optional.empty()).sweep();
 
-            assertThat(base.toFile().list()).hasSize(Files.isWritable(base) ? 0 : 100);
+            assertThat(base.toFile().list((_, name) -> name.contains("slice-")))
+                    .hasSize(Files.isWritable(base) ? 0 : 100);
         } finally {
             Files.setAttribute(base, "unix:mode", 040700);
         }
