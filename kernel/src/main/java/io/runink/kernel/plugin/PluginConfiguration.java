@@ -193,7 +193,7 @@ final class PluginConfiguration {
                         + name
                         + "', expected "
                         + (known.isEmpty() ? "none: it has no settings" : "one of " + known),
-                "see 'runink:config-list " + it.name() + "' in 'runi shell'");
+                "see 'runi config show " + it.name() + "'");
     }
 
     private static RuntimeException stored(String pid, IOException e) {
