@@ -22,8 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -332,8 +334,28 @@ public final class KafkaServer {
                 Stream.of(values).map(it -> it.getBytes(StandardCharsets.UTF_8)).toList());
     }
 
+    /**
+     * Kafka acknowledges a commit before it writes the markers that show the records to readers.
+     */
+    private void awaitTransactionMarkers() throws Exception {
+        var ending =
+                new ListTransactionsOptions()
+                        .filterStates(
+                                List.of(
+                                        TransactionState.PREPARE_COMMIT,
+                                        TransactionState.PREPARE_ABORT));
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!admin.listTransactions(ending).all().get().isEmpty()) {
+            if (System.nanoTime() > deadline) {
+                throw new IllegalStateException("a transaction did not complete within a minute");
+            }
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+    }
+
     /** Returns the committed records in order. */
     public List<ConsumerRecord<byte[], byte[]>> records(String topic) throws Exception {
+        awaitTransactionMarkers();
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(
