@@ -8,6 +8,7 @@ import io.runink.spi.secret.Secrets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,11 +47,18 @@ final class ShelfClient implements AutoCloseable {
     private Connected connect() throws IOException {
         Network.Connection connection = network.connect(uri.endpoint());
         byte[] password = secrets.open("shelf-password");
+        byte[] verb = "login ".getBytes(UTF_8);
+        // One write, so that the relay counts the same chunks in every trial.
+        byte[] login =
+                ByteBuffer.allocate(verb.length + password.length + 1)
+                        .put(verb)
+                        .put(password)
+                        .put((byte) '\n')
+                        .array();
         try {
-            connection.output().write("login ".getBytes(UTF_8));
-            connection.output().write(password);
-            connection.output().write('\n');
+            connection.output().write(login);
         } finally {
+            Arrays.fill(login, (byte) 0);
             Arrays.fill(password, (byte) 0);
         }
         var answers = new BufferedReader(new InputStreamReader(connection.input(), UTF_8));
