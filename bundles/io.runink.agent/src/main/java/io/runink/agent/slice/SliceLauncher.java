@@ -182,11 +182,12 @@ public final class SliceLauncher {
             if (shape.isolation() == IsolationLevel.NONE) {
                 return InProcessSlice.start(name, code, folder(shape), shape.jars());
             }
-            Path cache = kernel.distribution().resolve("lib").resolve("slice.aot");
-            // The cache is valid only for the paths it was built with, in a mount namespace.
-            boolean cached =
-                    shape.isolation().compareTo(IsolationLevel.SANDBOX) >= 0
-                            && Files.isReadable(cache);
+            // A cache is valid only for the paths it was built with, which a sandbox changes.
+            Path cache =
+                    lib.resolveSibling(
+                            shape.isolation() == IsolationLevel.PROCESS
+                                    ? "process.aot"
+                                    : "slice.aot");
             Path java = Path.of(System.getProperty("java.home"));
             List<LaunchSpec.Bind> binds =
                     new ArrayList<>(
@@ -196,7 +197,7 @@ public final class SliceLauncher {
                                             java,
                                             lib,
                                             shape.jars().stream().map(Jar::file).toList()));
-            if (cached) {
+            if (Files.isReadable(cache)) {
                 binds.add(new LaunchSpec.Bind(cache, SliceJvm.CACHE));
             }
             return shape.isolation() == IsolationLevel.PROCESS && !shape.engine()

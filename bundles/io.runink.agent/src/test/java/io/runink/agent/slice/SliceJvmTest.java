@@ -30,7 +30,7 @@ final class SliceJvmTest {
                                 || it.startsWith("-D"))
                 .hasSizeGreaterThanOrEqualTo(6)
                 .allSatisfy(it -> assertThat(script).contains(it));
-        assertThat(script).contains("-p /runink/lib -m io.runink.slice/");
+        assertThat(script).contains("-p /runink/lib\n", "-m io.runink.slice/");
     }
 
     @Test
