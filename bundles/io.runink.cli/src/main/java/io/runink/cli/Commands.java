@@ -192,7 +192,10 @@ final class Commands {
                                         session.need(IdentityService.class)
                                                 .actAs(session.caller(), it)))
                         .orElse(session);
-        CommandLine root = root(asked, name -> !ALL.containsKey(first) || name.equals(first));
+        CommandLine root =
+                ALL.containsKey(first)
+                        ? root(asked, first::equals, words.size() > 1 ? words.get(1) : "")
+                        : root(asked, _ -> true, "");
         if (!asked.herd().isEmpty()) {
             root.setDefaultValueProvider(it -> EnvironmentSelection.defaultValue(asked, it));
             root.setExecutionStrategy(parsed -> {
@@ -217,14 +220,14 @@ final class Commands {
                                 "correct the cause; until then, the previous value applies")));
     }
 
-    private CommandLine root(Session asked, Predicate<String> wanted) {
+    private CommandLine root(Session asked, Predicate<String> wanted, String subcommand) {
         CommandLine root = line(new RootCommand());
         root.getHelpSectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         root.getCommandSpec().version("runi " + asked.kernel().version());
         ALL.forEach((name, command) -> {
             if (wanted.test(name)) {
-                root.addSubcommand(name, command.apply(asked));
+                root.addSubcommand(name, Subcommands.build(command.apply(asked), subcommand));
             }
         });
         return root;
@@ -233,7 +236,7 @@ final class Commands {
     /** Returns all help pages by name: {@code runi}, {@code run}, {@code herd-init}. */
     Map<String, String> pages() {
         Map<String, String> pages = new TreeMap<>();
-        CommandLine root = root(session, name -> !HIDDEN.contains(name));
+        CommandLine root = root(session, name -> !HIDDEN.contains(name), "");
         shaped(root);
         pages.put("runi", root.getUsageMessage());
         root.getSubcommands()
@@ -249,7 +252,7 @@ final class Commands {
     /** Returns the shell completions of each command: {@code runs list<TAB>--json …}. */
     String words() {
         StringBuilder lines = new StringBuilder();
-        words("", root(session, name -> !HIDDEN.contains(name)), lines);
+        words("", root(session, name -> !HIDDEN.contains(name), ""), lines);
         return lines.toString();
     }
 
@@ -290,7 +293,7 @@ final class Commands {
     }
 
     private static CommandLine line(Object command) {
-        return new CommandLine(command);
+        return Subcommands.build(command, "");
     }
 
     /** Prints the problems of a failure and returns the exit status. */

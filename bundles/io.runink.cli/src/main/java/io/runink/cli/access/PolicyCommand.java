@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 /** Applies, shows and tests policies, and explains their decisions. */
 @Command(
         name = "policy",
+        addMethodSubcommands = false,
         description = "Manage access policies and explain their decisions.",
         synopsisSubcommandLabel = "(apply | list | show | explain | test)",
         footerHeading = "%nExample:%n",

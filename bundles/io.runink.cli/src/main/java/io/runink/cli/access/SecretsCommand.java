@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Manages secrets and reverses tokens. No subcommand prints a secret. */
 @Command(
         name = "secrets",
+        addMethodSubcommands = false,
         description = "Manage the passwords, tokens and keys that a herd's steps use.",
         synopsisSubcommandLabel = "(put | list | rotate | remove | detokenize)",
         footerHeading = "%nExample:%n",

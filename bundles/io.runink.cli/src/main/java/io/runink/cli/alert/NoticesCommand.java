@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, shows and acknowledges alerts. */
 @Command(
         name = "notices",
+        addMethodSubcommands = false,
         description = "List and acknowledge alerts.",
         synopsisSubcommandLabel = "(list | show | ack | test)",
         footerHeading = "%nExample:%n",

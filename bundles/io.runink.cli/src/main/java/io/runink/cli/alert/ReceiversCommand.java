@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 /** Manages the receivers of alerts. */
 @Command(
         name = "receivers",
+        addMethodSubcommands = false,
         description = "Manage the receivers that alerts are sent to.",
         synopsisSubcommandLabel = "(list | show | put | remove | channels)",
         footerHeading = "%nExample:%n",

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 /** Prints signed compliance reports, and manages erasure requests. */
 @Command(
         name = "compliance",
+        addMethodSubcommands = false,
         description = {
             "Produce signed reports for auditors and data protection officers.",
             "",

@@ -46,6 +46,7 @@ import picocli.CommandLine.Parameters;
 /** Commands for contract files and recorded contracts. */
 @Command(
         name = "contract",
+        addMethodSubcommands = false,
         description = "Inspect, compare and convert contract files and recorded contracts.",
         synopsisSubcommandLabel =
                 "(lint | hash | export | import | list | show | history | diff | drift | approve)",

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a deployment for past partitions. */
 @Command(
         name = "backfill",
+        addMethodSubcommands = false,
         description = {
             "Run a deployment for past partitions, at a lower priority than its live runs.",
             "",

@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 /** Lists, shows, pauses, resumes and removes deployments. */
 @Command(
         name = "deployments",
+        addMethodSubcommands = false,
         description = "List, run, pause and remove deployments.",
         synopsisSubcommandLabel = "(list | show | partitions | run | pause | resume | remove)",
         footerHeading = "%nExample:%n",

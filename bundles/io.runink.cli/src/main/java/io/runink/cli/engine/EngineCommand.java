@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Manages the distributed engines of a node or cluster. */
 @Command(
         name = "engine",
+        addMethodSubcommands = false,
         description = "Manage distributed engines, such as Spark clusters.",
         synopsisSubcommandLabel = "(add | list | show | remove)",
         footerHeading = "%nExample:%n",

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 /** Creates, lists and changes herds. */
 @Command(
         name = "herd",
+        addMethodSubcommands = false,
         description = "Create a workspace with a herd, or list, show and update herds.",
         synopsisSubcommandLabel = "(init | list | show | apply)",
         footerHeading = "%nExample:%n",

@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Shows and changes the settings of plugins and of the node. */
 @Command(
         name = "config",
+        addMethodSubcommands = false,
         description = "Show or change plugin and node settings.",
         synopsisSubcommandLabel = "(list | show | set | unset)",
         footerHeading = "%nExample:%n",

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
 /** Manages plugins, and generates and develops new ones. */
 @Command(
         name = "plugin",
+        addMethodSubcommands = false,
         description = "Manage plugins without stopping pipelines, or develop a new plugin.",
         synopsisSubcommandLabel =
                 "(list | show | search | install | verify | update | rollback | remove | pin |"

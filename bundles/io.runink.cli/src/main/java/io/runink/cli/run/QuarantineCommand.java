@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, repairs and discards rejected rows. */
 @Command(
         name = "quarantine",
+        addMethodSubcommands = false,
         description = {
             "Inspect, repair, replay or discard rejected rows.",
             "",

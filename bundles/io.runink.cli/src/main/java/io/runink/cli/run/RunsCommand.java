@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and shows runs; cancels them, and publishes or discards those that are held. */
 @Command(
         name = "runs",
+        addMethodSubcommands = false,
         description = "List, inspect, cancel and retry runs; publish or discard held runs.",
         synopsisSubcommandLabel =
                 "(list | show | rows | log | logs | cancel | retry | decide |"

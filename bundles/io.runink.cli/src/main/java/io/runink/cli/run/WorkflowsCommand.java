@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, shows, cancels and retries workflows. */
 @Command(
         name = "workflows",
+        addMethodSubcommands = false,
         description = "List, inspect, cancel and retry workflows.",
         synopsisSubcommandLabel = "(list | show | cancel | retry)",
         footerHeading = "%nExample:%n",

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
 /** Administers the Barn and the nodes that replicate it. */
 @Command(
         name = "barn",
+        addMethodSubcommands = false,
         description = {
             "Administer the Barn, which stores all control-plane state.",
             "",

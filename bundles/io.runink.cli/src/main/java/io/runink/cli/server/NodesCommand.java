@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
 /** Shows, drains and resumes the nodes that execute runs. */
 @Command(
         name = "nodes",
+        addMethodSubcommands = false,
         description = {
             "List, add, drain and resume the nodes that execute runs.",
             "",

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
 /** The cluster and upload subcommands of {@code runi server}; the launcher handles the others. */
 @Command(
         name = "server",
+        addMethodSubcommands = false,
         description = {
             "Run a server for this home, standalone or in a cluster.",
             "",
