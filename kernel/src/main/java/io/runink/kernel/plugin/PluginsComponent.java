@@ -35,6 +35,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class PluginsComponent implements PluginAdmin {
 
     private final BundleContext context;
+    private final ServiceSettings serviceSettings = new ServiceSettings();
     private final PluginExtender extender;
     private final PluginStore store;
     private final AvailablePlugins available;
@@ -211,7 +212,7 @@ public final class PluginsComponent implements PluginAdmin {
 
     @Override
     public SortedMap<String, List<ConfigKey>> services() {
-        return ServiceSettings.of(context.getBundles());
+        return serviceSettings.current(context.getBundles());
     }
 
     private Optional<Configurable> service(String pid) {

@@ -8,8 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.osgi.framework.Bundle;
@@ -26,7 +29,25 @@ final class ServiceSettings {
     /** The location of the descriptions, according to the OSGi Metatype specification. */
     private static final String FOLDER = "OSGI-INF/metatype";
 
-    private ServiceSettings() {}
+    /** The bundles from which {@link #cached} was read, with the times of their last changes. */
+    private Map<Long, Long> revisions = Map.of();
+
+    private SortedMap<String, List<ConfigKey>> cached = Collections.emptySortedMap();
+
+    /**
+     * Returns the keys by PID. Searching the bundles is slow, so it is repeated only after a
+     * change.
+     */
+    synchronized SortedMap<String, List<ConfigKey>> current(Bundle... bundles) {
+        Map<Long, Long> now =
+                Stream.of(bundles)
+                        .collect(Collectors.toMap(Bundle::getBundleId, Bundle::getLastModified));
+        if (!now.equals(revisions)) {
+            cached = Collections.unmodifiableSortedMap(of(bundles));
+            revisions = now;
+        }
+        return cached;
+    }
 
     /** Returns the keys by PID. */
     static SortedMap<String, List<ConfigKey>> of(Bundle... bundles) {
