@@ -703,6 +703,14 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- ArrayRecordComponent is off: a compiled jar is a byte[], and a wrapper would not make it clearer. -->
                 <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <!-- The analysis runs long enough for the optimizing compiler, if that is limited to the hottest code. -->
+                <arg>-J-XX:TieredStopAtLevel=4</arg>
+                <arg>-J-XX:Tier4InvocationThreshold=100000</arg>
+                <arg>-J-XX:Tier4MinInvocationThreshold=10000</arg>
+                <arg>-J-XX:Tier4CompileThreshold=300000</arg>
+                <arg>-J-XX:MaxInlineLevel=4</arg>
+                <arg>-J-XX:FreqInlineSize=70</arg>
+                <arg>-J-XX:InlineSmallCode=800</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

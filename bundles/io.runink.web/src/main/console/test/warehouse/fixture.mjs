@@ -131,6 +131,8 @@ export class Warehouse {
     await this.#startMocks();
     await this.shell(`runi server start --http 127.0.0.1:${this.ports.http} --public-url ${this.url}`);
     if (reused) return;
+    // The pipelines have more slices than the default budget keeps for reuse.
+    await this.shell("runi config set agent idle-slices-mib 4096");
     await this.shell(PRODUCTION);
     await until("the first runs have ended", async () => {
       const [{ runs }, { workflows }] = [await this.get("runs"), await this.get("workflows")];

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs the console's Playwright scripts in the installed Chromium. */
 record Browser(Path executable) {
@@ -21,13 +20,16 @@ record Browser(Path executable) {
             Path.of(System.getProperty("runink.checkout", "../..")).toAbsolutePath();
     private static final Path CONSOLE = CHECKOUT.resolve("bundles/io.runink.web/src/main/console");
 
+    /** The headless shell comes first, because it spends no CPU time on windows and tabs. */
+    private static final List<String> NAMES =
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+
     /** Finds the browser. Without {@code -Pweb}, the test is skipped if it cannot run. */
     static Browser require() {
+        String[] path = System.getenv().getOrDefault("PATH", "").split(":", -1);
         Optional<Path> found =
-                Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                        .flatMap(it ->
-                                Stream.of("chromium", "chromium-browser", "google-chrome")
-                                        .map(name -> Path.of(it, name)))
+                NAMES.stream()
+                        .flatMap(name -> Arrays.stream(path).map(it -> Path.of(it, name)))
                         .filter(Files::isExecutable)
                         .findFirst();
         if (!Boolean.getBoolean("runink.browser")) {

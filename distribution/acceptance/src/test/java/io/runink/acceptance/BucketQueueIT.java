@@ -99,7 +99,8 @@ final class BucketQueueIT {
     }
 
     @Test
-    void missingAndUnknownFilesAreReported() {
+    void missingAndUnknownFilesAreReported() throws IOException {
+        herd.inThreads().apply();
         String run = lake.run().path("run").asText();
         String directory = lake.prefix + "/rejected/";
         lake.store.put(directory + "20200101-000000-00000-3.json", lake.rejected(run));
@@ -119,7 +120,8 @@ final class BucketQueueIT {
     }
 
     @Test
-    void trialRunsAndOverridesLeaveTheBucketUnchanged() {
+    void trialRunsAndOverridesLeaveTheBucketUnchanged() throws IOException {
+        herd.inThreads().apply();
         String run = lake.run().path("run").asText();
         List<String> before = lake.store.keys(lake.prefix + "/rejected/");
 
@@ -142,6 +144,7 @@ final class BucketQueueIT {
 
     @Test
     void aHeldRunIsPublishedAfterALaterOne() throws IOException {
+        herd.inThreads().apply();
         Path contracts = runi.folder().resolve("Shop.java");
         String plain = Files.readString(contracts);
         runi.write(
@@ -161,7 +164,8 @@ final class BucketQueueIT {
     }
 
     @Test
-    void restoringAFileAfterAnErasureAllowsNoReplay() {
+    void restoringAFileAfterAnErasureAllowsNoReplay() throws IOException {
+        herd.inThreads().apply();
         String run = lake.run("--on=big").path("run").asText();
         String key = lake.store.keys(lake.prefix + "/rejected/" + run).getFirst();
         byte[] content = lake.store.get(key);

@@ -113,6 +113,7 @@ final class CanaryIT {
         runi.write("features/people.dsl", SCENARIOS);
         runi.write("data/people.csv", people());
         runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
+        DedicatedServer.keepMoreSlices(runi);
         runi.run("herd", "init", "clinic", "--empty").exits(0);
         runi.given("a key for people and their names").run("secrets", "put", "people").exits(0);
         hidden = run("Hide", 0);

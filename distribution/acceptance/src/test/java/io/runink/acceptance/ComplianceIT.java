@@ -79,6 +79,7 @@ final class ComplianceIT {
         // On the shared server, the reports would include the runs of other tests.
         runi = new Runi(Files.createDirectory(root.resolve("shop")));
         runi.run("server", "start").exits(0);
+        DedicatedServer.keepMoreSlices(runi);
         runi.run("herd", "init", "shop", "--example", "medallion").exits(0);
         String scenario = "features/shop.dsl";
         runi.run("compile", "--scenario", scenario, "--name", "Bronze", "--out", "b.jar").exits(0);

@@ -25,6 +25,11 @@ final class DedicatedServer implements AutoCloseable {
         runi.without("JDK_JAVA_OPTIONS");
     }
 
+    /** Lets a server keep about 40 idle slices instead of 10, for tests with many pipelines. */
+    static void keepMoreSlices(Runi runi) {
+        runi.run("config", "set", "agent", "idle-slices-mib", "4096").exits(0);
+    }
+
     /** Returns a {@code runi} in the test's directory that uses this server. */
     Runi in(Path folder) {
         return new Runi(folder).with("RUNINK_HOME", runi.home().toString());

@@ -15,12 +15,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the examples write the same output on an engine as on the node, and that the commands
- * in {@code docs/guides/spark.md} work. Uses local threads, or with {@code -Plong} a Spark cluster
- * with 1, 3 and 16 parts.
+ * in {@code docs/guides/spark.md} work. Uses one example and local threads, or with {@code -Plong}
+ * all examples and a Spark cluster with 1, 3 and 16 parts.
  */
 final class EngineExamplesIT {
 
@@ -107,12 +108,20 @@ final class EngineExamplesIT {
         runi.run("deployments", "remove", "trades", "--herd", "page").exits(0);
     }
 
+    static List<Arguments> examples() {
+        return Sample.first(
+                1,
+                List.of(
+                        Arguments.of("weather", "out", "--scenario features/stations.dsl"),
+                        Arguments.of("medallion", "lake", "--scenario features/shop.dsl"),
+                        Arguments.of(
+                                "trade-cdm",
+                                "out",
+                                "--scenario " + Trade.SCENARIO + " --contract " + Trade.CONTRACT)));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "trade-cdm, out, --scenario features/trade_cdm.dsl --contract contracts/TradeCdmMulti.java",
-        "weather, out, --scenario features/stations.dsl",
-        "medallion, lake, --scenario features/shop.dsl"
-    })
+    @MethodSource("examples")
     void anExampleWritesTheSameFiles(String example, String folder, String arguments)
             throws IOException {
         Runi runi = workspace(example, example);

@@ -30,7 +30,7 @@ final class LeftKernelIT {
     /** A kernel checks its own state every ten seconds. */
     private static final long SECONDS_MAX = 60;
 
-    private static final int USERS = 10;
+    private static final int USERS = Sample.LONG ? 10 : 5;
 
     @TempDir Path temporary;
 

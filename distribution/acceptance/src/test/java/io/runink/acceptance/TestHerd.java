@@ -48,6 +48,14 @@ final class TestHerd {
         return this;
     }
 
+    /**
+     * Runs slices as threads, except with {@code -Plong}. This is for tests whose slices cannot be
+     * reused, as in searches and on engines, if another test covers the same commands in processes.
+     */
+    TestHerd inThreads() {
+        return Sample.LONG ? this : isolation("none");
+    }
+
     /** Replaces the grants of one kind, such as {@code hosts} or {@code commands}. */
     TestHerd grant(String kind, String... values) {
         grants.put(

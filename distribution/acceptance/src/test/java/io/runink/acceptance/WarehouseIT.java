@@ -120,7 +120,9 @@ final class WarehouseIT {
         cloneTheProject(FiveCommandsTest.level());
         List<String> development = new ArrayList<>();
         page.follow(commands -> {
-            if (commands.contains("runi run ")) {
+            if (commands.contains("runi server start")) {
+                DedicatedServer.keepMoreSlices(runi);
+            } else if (commands.contains("runi run ")) {
                 assertMartsMatchTheShop(DEV, 250);
                 assertThat(rows(PROD)).isEmpty();
                 development.addAll(rows(DEV));
