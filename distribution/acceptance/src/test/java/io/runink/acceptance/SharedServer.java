@@ -34,7 +34,15 @@ final class SharedServer {
                 Path herd = server.folder().resolve("default.herd");
                 Files.writeString(
                         herd,
-                        "id = \"default\"\n[labels]\nof = \"tests\"\n[policy]\nreuse-slices = true\n");
+                        """
+                        id = "default"
+                        [labels]
+                        of = "tests"
+                        [policy]
+                        isolation = "%s"
+                        reuse-slices = true
+                        """
+                                .formatted(FiveCommandsTest.level()));
                 server.run("herd", "apply", herd.toString()).exits(0);
                 return server;
             } catch (IOException e) {
