@@ -117,9 +117,15 @@ final class ClusterTrialIT {
         assertWarehouseEqualsTheModel();
         assertEveryScheduledTimeIsAccountedFor();
         assertAllNodesAgree(first);
-        assertThat(machines.on(4).run("notices", "list").exits(0).out())
-                .as("the inbox was on the first node")
-                .contains("load-returns");
+        // The inbox was on the first node. Its notice follows a grace period of 30 seconds.
+        await(
+                "the lost inbox is reported",
+                () ->
+                        machines.on(4)
+                                .run("notices", "list")
+                                .exits(0)
+                                .out()
+                                .contains("load-returns"));
         assertThat(machines.node(MACHINES).disk().resolve("config/runink")).doesNotExist();
         restoreOnANewMachine(first, receipt);
     }
