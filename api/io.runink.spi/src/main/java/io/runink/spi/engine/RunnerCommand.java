@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -84,20 +83,6 @@ public record RunnerCommand(Path lib, String uri, String home) {
         return builder.start();
     }
 
-    /**
-     * Returns the JIT compiler options of this process if it is a slice. The agent chose them for
-     * the size of the input, which a local engine processes in the slice's place.
-     */
-    private static List<String> sliceCompilerOptions() {
-        if (!"io.runink.slice".equals(System.getProperty("jdk.module.main"))) {
-            return List.of();
-        }
-        return ProcessHandle.current().info().arguments().stream()
-                .flatMap(Arrays::stream)
-                .filter(it -> it.startsWith("-XX:Tier"))
-                .toList();
-    }
-
     private List<String> command(String run) throws IOException {
         List<String> paths = new ArrayList<>();
         Path runners = lib.resolve("engines");
@@ -113,9 +98,7 @@ public record RunnerCommand(Path lib, String uri, String home) {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (uri.startsWith("local:")) {
-            command.addAll(sliceCompilerOptions());
-        } else {
+        if (!uri.startsWith("local:")) {
             // The client only forwards files and results, and has no hot code, so the optimizing
             // compiler would waste CPU time.
             command.addAll(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
