@@ -17,6 +17,7 @@
         <exclude>runtime/lib/jspawnhelper</exclude>
         <!-- The output of 'prepare' is valid only where it was generated. -->
         <exclude>lib/*.aot</exclude>
+        <exclude>lib/training/**</exclude>
         <exclude>lib/help/**</exclude>
         <exclude>lib/prepared</exclude>
         <exclude>lib/begun</exclude>

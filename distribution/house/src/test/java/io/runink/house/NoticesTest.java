@@ -71,7 +71,7 @@ final class NoticesTest {
         Path lib = House.distribution().resolve("lib");
         for (String folder : Objects.requireNonNull(lib.toFile().list())) {
             // The temporary files of 'prepare' are not part of the distribution.
-            if (!folder.equals("preparing")) {
+            if (!Set.of("preparing", "training").contains(folder)) {
                 contained.addAll(contained(lib.resolve(folder)));
             }
         }
