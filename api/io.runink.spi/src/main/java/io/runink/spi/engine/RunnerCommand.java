@@ -37,6 +37,16 @@ public record RunnerCommand(Path lib, String uri, String home) {
                     "sun.nio.cs",
                     "sun.util.calendar");
 
+    /** The thresholds of slices with large inputs: C2 compiles per-row code, but not setup code. */
+    private static final List<String> TASK_COMPILER_OPTIONS =
+            List.of(
+                    "-XX:Tier3InvocationThreshold=800",
+                    "-XX:Tier3MinInvocationThreshold=400",
+                    "-XX:Tier3CompileThreshold=8000",
+                    "-XX:Tier4InvocationThreshold=50000",
+                    "-XX:Tier4CompileThreshold=150000",
+                    "-XX:Tier4BackEdgeThreshold=400000");
+
     /**
      * Connects to the engine.
      *
@@ -98,7 +108,9 @@ public record RunnerCommand(Path lib, String uri, String home) {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (!uri.startsWith("local:")) {
+        if (uri.startsWith("local:")) {
+            command.addAll(TASK_COMPILER_OPTIONS);
+        } else {
             // The client only forwards files and results, and has no hot code, so the optimizing
             // compiler would waste CPU time.
             command.addAll(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
