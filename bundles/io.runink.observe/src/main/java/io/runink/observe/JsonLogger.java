@@ -52,7 +52,8 @@ final class JsonLogger {
     }
 
     boolean enabled(String logger, Level wanted) {
-        return wanted.compareTo(level(logger)) >= 0;
+        // Libraries ask for every message that they process, so the cheaper condition is first.
+        return wanted.compareTo(level) >= 0 && wanted.compareTo(level(logger)) >= 0;
     }
 
     void log(String logger, Level at, String message, @Nullable Throwable cause) {
