@@ -3,6 +3,7 @@ package io.runink.acceptance;
 import static io.runink.acceptance.ReusedSlices.idle;
 import static io.runink.acceptance.ReusedSlices.surviving;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -116,6 +117,26 @@ final class SliceReuseIT {
                         .path("payload")
                         .asText();
         return json.readTree(Base64.getDecoder().decode(payload)).path("predicate");
+    }
+
+    /** The JVM silently ignores a cache that was built with other paths or options. */
+    @Test
+    void slicesUseTheClassCacheOfTheirIsolationLevel() throws IOException {
+        assumeTrue(
+                Files.exists(Runi.distribution().resolve("lib/prepared")),
+                "the caches have not been built");
+        Runi runi = workspace("cached", ON, "");
+        for (String level : List.of(FiveCommandsTest.level(), "process")) {
+            ReusedSlices.herd(runi, "cached", level, ON);
+            String cache = level.equals("process") ? "/process.aot" : "/slice.aot";
+
+            assertThat(run(runi).values())
+                    .isNotEmpty()
+                    .allSatisfy(pid ->
+                            assertThat(Path.of("/proc/" + pid + "/maps"))
+                                    .content()
+                                    .contains(cache));
+        }
     }
 
     @Test
