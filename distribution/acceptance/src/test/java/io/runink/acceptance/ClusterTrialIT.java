@@ -154,6 +154,7 @@ final class ClusterTrialIT {
             machines.join(machine, machine - 1);
         }
         first.run("config", "set", "cluster", "lease-seconds", "15").exits(0);
+        DedicatedServer.keepMoreSlices(first);
         first.given("warehouse-login").run("secrets", "put", "database", "--env", "prod").exits(0);
         first.given("p".repeat(32)).run("secrets", "put", "people", "--env", "prod").exits(0);
         first.run("apply", "--env", "prod").exits(0);

@@ -31,6 +31,7 @@ final class PortableClientIT {
                         .program(
                                 System.getProperty("java.home") + "/bin/java",
                                 "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
                                 // On Linux, root gives new files to the owner of their directory.
                                 "-Dos.name=FreeBSD",
                                 // As on Windows.

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,8 +94,13 @@ final class RemoteIT {
         return "c.jar";
     }
 
+    /** Returns a client whose requests a running kernel sends, so that each need not boot one. */
+    private Runi warmClient() throws GeneralSecurityException {
+        return SharedServer.in(elsewhere.folder()).with("RUNINK_TOKEN", issuer.token("nightly"));
+    }
+
     @Test
-    void aCommandAnswersElsewhereAsItDoesThere() {
+    void aCommandAnswersElsewhereAsItDoesThere() throws GeneralSecurityException {
         for (List<String> command :
                 List.of(
                         List.of("herd", "list"),
@@ -103,14 +109,15 @@ final class RemoteIT {
                         List.of("herd", "show", "dairy", "--json"))) {
             String[] words = command.toArray(String[]::new);
             String[] there = Trade.concat(new String[] {"--as", "client:nightly"}, words);
-            Runi.Result answer = elsewhere.run(Trade.concat(new String[] {"--server", url}, words));
+            Runi.Result answer =
+                    warmClient().run(Trade.concat(new String[] {"--server", url}, words));
             assertThat(answer).as("%s", command).isEqualTo(server.run(there));
         }
-        assertThat(elsewhere.folder().resolve(".runink")).doesNotExist();
+
         Runi.Result backup = elsewhere.run("barn", "backup", "b", "--json", "--server", url);
         assertThat(backup.exits(2).codes()).containsExactly("RNK-WEB-014");
         assertThat(
-                        elsewhere
+                        warmClient()
                                 .run("runs", "log", "7f", "--as", "eve", "--server", url)
                                 .exits(2)
                                 .err())
@@ -136,6 +143,7 @@ final class RemoteIT {
         Runi.Result run = elsewhere.run("run", "--dag", dag, "--json", "--server", url).exits(0);
         assertThat(run.json().at("/rows/written").asLong()).isEqualTo(2);
         assertThat(server.folder().resolve("herds/farm/out.csv")).hasContent("id\na\nb");
+        assertThat(elsewhere.folder().resolve(".runink")).doesNotExist();
 
         String digest = run.json().path("dag").asText();
         HttpResponse<String> deployed =
@@ -168,9 +176,7 @@ final class RemoteIT {
 
     @Test
     void nothingFromElsewhereNamesFilesBeyondTheFolderOfItsHerd() throws Exception {
-        // A running kernel sends the requests, so that each need not boot one.
-        Runi client =
-                SharedServer.in(elsewhere.folder()).with("RUNINK_TOKEN", issuer.token("nightly"));
+        Runi client = warmClient();
         for (String folder : List.of("herds/farm/../..", "herds/dairy", "/etc", "data")) {
             String dag = compiled(folder);
             assertThat(client.run("run", "--dag", dag, "--server", url).exits(4).err())

@@ -77,8 +77,6 @@ final class RemotePathsIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         runi.write("access/sign-in.toml", issuer.settings());
         runi.write("Row.java", CONTRACT);
-        // Thousands of requests make the optimizing compiler pay off.
-        runi.without("RUNINK_JAVA_OPTIONS");
         run("server start --http 127.0.0.1:0");
         api =
                 URI.create(run("server status --json").json().path("http").asText())

@@ -10,25 +10,27 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
-import java.security.interfaces.ECPublicKey;
-import java.security.spec.ECGenParameterSpec;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 
-/** An OpenID provider on loopback that issues tokens to test programs. */
+/**
+ * An OpenID provider on loopback that issues tokens to test programs. It signs with RSA, which is
+ * much cheaper to verify than ECDSA; the sign-in module's own tests cover ECDSA.
+ */
 final class TokenIssuer implements AutoCloseable {
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-    /** Bytes of a coordinate on the curve P-256. */
-    private static final int COORDINATE = 32;
+    private static final int KEY_BITS = 2048;
 
     private final HttpServer server;
     private final KeyPair keys;
 
     TokenIssuer() throws IOException, GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(KEY_BITS);
         keys = generator.generateKeyPair();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
@@ -59,34 +61,31 @@ final class TokenIssuer implements AutoCloseable {
         {"issuer": "%1$s", "jwks_uri": "%1$s/keys",
          "authorization_endpoint": "%1$s/auth", "token_endpoint": "%1$s/token",
          "response_types_supported": ["code"], "subject_types_supported": ["public"],
-         "id_token_signing_alg_values_supported": ["ES256"]}
+         "id_token_signing_alg_values_supported": ["RS256"]}
         """
                 .formatted(name());
     }
 
     private String keys() {
-        ECPublicKey key = (ECPublicKey) keys.getPublic();
+        RSAPublicKey key = (RSAPublicKey) keys.getPublic();
         return """
-        {"keys": [{"kty": "EC", "crv": "P-256", "kid": "one", "use": "sig", "alg": "ES256",
-          "x": "%s", "y": "%s"}]}
+        {"keys": [{"kty": "RSA", "kid": "one", "use": "sig", "alg": "RS256",
+          "n": "%s", "e": "%s"}]}
         """
-                .formatted(
-                        coordinate(key.getW().getAffineX()), coordinate(key.getW().getAffineY()));
+                .formatted(unsigned(key.getModulus()), unsigned(key.getPublicExponent()));
     }
 
-    private static String coordinate(BigInteger value) {
+    private static String unsigned(BigInteger value) {
         byte[] bytes = value.toByteArray();
-        byte[] whole = new byte[COORDINATE];
-        int length = Math.min(bytes.length, COORDINATE);
-        System.arraycopy(bytes, bytes.length - length, whole, COORDINATE - length, length);
-        return BASE64.encodeToString(whole);
+        int signBytes = bytes[0] == 0 ? 1 : 0;
+        return BASE64.encodeToString(Arrays.copyOfRange(bytes, signBytes, bytes.length));
     }
 
     /** Returns a one-hour token for the program that policies call {@code client:NAME}. */
     String token(String client) throws GeneralSecurityException {
         long now = Instant.now().getEpochSecond();
         String signed =
-                encoded("{\"alg\": \"ES256\", \"typ\": \"at+jwt\", \"kid\": \"one\"}")
+                encoded("{\"alg\": \"RS256\", \"typ\": \"at+jwt\", \"kid\": \"one\"}")
                         + "."
                         + encoded(
                                 """
@@ -94,7 +93,7 @@ final class TokenIssuer implements AutoCloseable {
                                  "iat": %d, "exp": %d}
                                 """
                                         .formatted(name(), client, client, now, now + 3600));
-        Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
+        Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.getPrivate());
         signature.update(signed.getBytes(StandardCharsets.US_ASCII));
         return signed + "." + BASE64.encodeToString(signature.sign());

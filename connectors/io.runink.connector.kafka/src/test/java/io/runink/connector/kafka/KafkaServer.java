@@ -78,6 +78,9 @@ public final class KafkaServer {
                         "-Xmx320m",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
+                        // Verifying the broker's classes only delays its start.
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-cp",
                         System.getProperty("java.class.path"),
                         KafkaNode.class.getName(),
@@ -182,6 +185,8 @@ public final class KafkaServer {
         controller.quorum.fetch.timeout.ms=30000
         num.network.threads=2
         num.io.threads=2
+        # Otherwise, an idle controller writes two records per second.
+        metadata.max.idle.interval.ms=0
         """
                 .formatted(ports[0], ports[1], ports[2], ports[3], folder, ports[4], users(), USER);
     }
