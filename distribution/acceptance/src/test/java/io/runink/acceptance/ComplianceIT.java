@@ -279,7 +279,7 @@ final class ComplianceIT {
                   @sink("csv://out/{day}.csv", reveal="phone")
                   @sink("json://all/", mode="append", reveal="phone")
                 """);
-        TestHerd.named("visits", runi).apply();
+        TestHerd.named("visits", runi).inThreads().apply();
         for (int day = 1; day <= 2; day++) {
             String rows = "guest,phone\nG%d,0123456%d\n%s,0999999\n".formatted(day, day, "GX");
             Files.writeString(file("in/2026-12-0" + day + ".csv"), rows);

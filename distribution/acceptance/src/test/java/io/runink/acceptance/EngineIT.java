@@ -109,6 +109,7 @@ final class EngineIT {
 
     @Test
     void theNumberOfPartsChangesNothing() throws IOException {
+        EnginePipelines.inThreads(runi);
         csv();
         Map<String, Object> here = outcome("from-csv", "out/orders.csv");
         assertThat(here.toString()).contains("id.unique").contains("id.type");
@@ -124,6 +125,7 @@ final class EngineIT {
 
     @Test
     void anUndeclaredColumnMasksMalformedRowsOfAllLaterParts() throws IOException {
+        EnginePipelines.inThreads(runi);
         json();
         String broken = "{\"id\": 9000, \"amount\": %s\n";
         Files.writeString(runi.folder().resolve("in/0.json"), broken.formatted("early"), APPEND);

@@ -90,6 +90,11 @@ final class EnginePipelines {
         TestHerd.named("shop", runi).grant("engines", engines).apply();
     }
 
+    /** Applies the herd with slices in threads; see {@link TestHerd#inThreads}. */
+    static void inThreads(Runi runi) throws IOException {
+        TestHerd.named("shop", runi).grant("engines", "parts").inThreads().apply();
+    }
+
     /** Writes near and distant duplicate keys, multi-line notes and malformed rows. */
     static void csv(Runi runi) throws IOException {
         Random random = new Random(7);

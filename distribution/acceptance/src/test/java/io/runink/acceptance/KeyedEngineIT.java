@@ -101,6 +101,7 @@ final class KeyedEngineIT {
 
     @Test
     void stepsOverKeysWriteTheSameFilesOnAnEngine() throws IOException {
+        herd.inThreads().apply();
         Map<String, Object> here = outcome();
         // An order of an unknown customer, and a region of known customers.
         assertThat(here.toString()).contains("customer.references").contains("r22,");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -162,6 +163,11 @@ final class StoredEngineIT {
         store.put(key, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    @BeforeEach
+    void isolate() throws IOException {
+        herd.inProcesses().apply();
+    }
+
     @Test
     void partitionsPackedFilesAndLinesAreAsOnTheNode() throws IOException {
         put("days/day=2026-01-01/a.csv", rows(0, 3_000));
@@ -192,6 +198,7 @@ final class StoredEngineIT {
 
     @Test
     void malformedRowsWithoutAHeaderAreMaskedAsOnTheNode() throws IOException {
+        herd.inThreads().apply();
         String row = "{\"id\": %d, \"day\": \"2026-01-01\", \"note\": \"a\"}\n";
         put("lines/a.json", row.formatted(1) + "{\"id\": 2, \"phone\n" + row.formatted(3));
 
@@ -217,6 +224,7 @@ final class StoredEngineIT {
 
     @Test
     void eachRunReadsTheNewFilesAndAddsOne() throws IOException {
+        herd.inThreads().apply();
         put("news/day=2026-01-01/a.csv", "id,note\n1,a\n2,a\n3,b\n");
         assertThat(run("new", "--on", "parts").exits(0).json().at("/rows/written").asInt())
                 .isEqualTo(2);
@@ -233,6 +241,7 @@ final class StoredEngineIT {
 
     @Test
     void whatTheStoreRefusesIsSaidAsOnTheNode() throws IOException {
+        herd.inThreads().apply();
         assertThat(run("missing", "--on", "parts").codes())
                 .isNotEmpty()
                 .isEqualTo(run("missing").codes());

@@ -26,6 +26,7 @@ final class TargetSafetyIT {
     @BeforeEach
     void createTables(@TempDir Path temporary) throws Exception {
         tables = TradeTables.in(SharedServer.in(Files.createDirectory(temporary.resolve("work"))));
+        tables.herd.inThreads().apply();
         tables.write("Member.java", CONTRACT);
         tables.server.execute(
                 "DROP TABLE IF EXISTS members, members_copy",

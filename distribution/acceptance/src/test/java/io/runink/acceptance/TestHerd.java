@@ -49,11 +49,17 @@ final class TestHerd {
     }
 
     /**
-     * Runs slices as threads, except with {@code -Plong}. This is for tests whose slices cannot be
-     * reused, as in searches and on engines, if another test covers the same commands in processes.
+     * Runs slices as threads, except with {@code -Plong}. This is for tests of results whose slices
+     * are seldom reused, as in searches and on engines, if another test covers the same connectors
+     * and commands in processes.
      */
     TestHerd inThreads() {
         return Sample.LONG ? this : isolation("none");
+    }
+
+    /** Undoes {@link #inThreads}, for a herd that several tests share. */
+    TestHerd inProcesses() {
+        return isolation(FiveCommandsTest.level());
     }
 
     /** Replaces the grants of one kind, such as {@code hosts} or {@code commands}. */

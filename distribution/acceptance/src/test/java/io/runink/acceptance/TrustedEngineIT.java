@@ -29,20 +29,23 @@ final class TrustedEngineIT {
     private static final PostgresServer database = PostgresServer.shared();
     private static LakePipelines lake;
     private static Runi runi;
+    private static TestHerd herd;
 
     @BeforeAll
     static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         DedicatedServer.start(runi);
+        herd = TestHerd.named("shop", runi);
         lake =
                 new LakePipelines(
-                        TestHerd.named("shop", runi),
+                        herd,
                         "localhost:" + database.port(),
                         URI.create(MariadbServer.shared().address("mariadb", "")).getAuthority());
     }
 
     @BeforeEach
-    void engine() {
+    void engine() throws IOException {
+        herd.inProcesses().apply();
         lake.engine("local:2", temporary, 3);
     }
 
@@ -98,6 +101,7 @@ final class TrustedEngineIT {
 
     @Test
     void onlyOneAttemptOfEachPartIsPublishedAndRejectedRowsAreReplayed() throws IOException {
+        herd.inThreads().apply();
         lake.engine("made:7/0", FakeEngine.in(temporary.resolve("twice")), 3);
         lake.store.put(lake.prefix + "/twice.csv", LakePipelines.customers(300) + "7,again\n");
         lake.scenario(
@@ -155,6 +159,7 @@ final class TrustedEngineIT {
 
     @Test
     void aHeldRunIsPublishedLaterAndItsRowsAreTraced() throws IOException {
+        herd.inThreads().apply();
         runi.write(
                 "Shop.java",
                 Files.readString(runi.folder().resolve("Shop.java"))

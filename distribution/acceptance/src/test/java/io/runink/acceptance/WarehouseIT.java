@@ -173,6 +173,8 @@ final class WarehouseIT {
     void threeRolesOperateTheWarehouseInTheConsole() throws Exception {
         Browser browser = Browser.require();
         environment.put("SIGN_IN_PROVIDER", SignInProvider.installed(Browser.CHECKOUT).toString());
+        // The other two tests run these pipelines in processes.
+        environment.put("ISOLATION", Sample.LONG ? FiveCommandsTest.level() : "none");
         browser.run("test/warehouse/run.mjs", environment, runi.folder().toString());
     }
 
