@@ -56,6 +56,7 @@ public final class S3Client implements Closeable {
     private final HttpRequests requests;
     private final RequestSigner signer;
     private final HttpClient http;
+    private volatile boolean minio;
 
     public S3Client(StorageContext context) {
         this.context = context;
@@ -119,6 +120,11 @@ public final class S3Client implements Closeable {
         }
     }
 
+    /** Returns whether the latest response identified the store as MinIO. */
+    public boolean isMinio() {
+        return minio;
+    }
+
     private RuntimeException unreachable(IOException cause) {
         return S3Error.UNREACHABLE.exception(
                 "'"
@@ -160,6 +166,7 @@ public final class S3Client implements Closeable {
                                 HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
         try {
             HttpResponse<byte[]> answer = sent.get(seconds, TimeUnit.SECONDS);
+            minio = answer.headers().firstValue("server").orElse("").startsWith("MinIO");
             return new S3Response(request, answer.statusCode(), answer.headers(), answer.body());
         } catch (TimeoutException e) {
             throw new IOException("no response within " + seconds + " s", e);

@@ -23,6 +23,14 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
     /** The metadata header that records which run wrote an object. */
     private static final String RUN = "x-amz-meta-runink-run";
 
+    /**
+     * MinIO deletes the metadata of the parts before it creates the object, so it loses the upload
+     * if it cancels the request in between. Its HTTP server notices a closed connection only after
+     * the whole body was read, and its XML parser stops within 4 KiB of the last element. With this
+     * padding, a request therefore completes even if its sender is killed.
+     */
+    private static final String MINIO_PADDING = " ".repeat(8192);
+
     @Override
     public void commit(String prepared, long token) throws IOException {
         PreparedUpload upload = PreparedUpload.parse(prepared);
@@ -45,8 +53,8 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
         if (!complete(upload) && head(target.staged()).status() != 200) {
             throw S3Error.UPLOAD_MISSING.exception(
                     "this run's upload for '" + target.visible().key() + "' no longer exists",
-                    "run again; configure the bucket's lifecycle rules to retain incomplete"
-                            + " uploads for longer than runs are held");
+                    "run again; configure the bucket's lifecycle rules, or stale_uploads_expiry in"
+                            + " MinIO, to retain incomplete uploads for longer than runs are held");
         }
         if (target.replaces()) {
             S3Request copy =
@@ -79,6 +87,7 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
         }
         byte[] body =
                 list.append("</CompleteMultipartUpload>")
+                        .append(client.isMinio() ? MINIO_PADDING : "")
                         .toString()
                         .getBytes(StandardCharsets.UTF_8);
         S3Response answer =
@@ -177,9 +186,7 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
                 return uploads;
             }
             // MinIO treats a prefix as a whole key (minio/minio#20989).
-            if (list.header("server").startsWith("MinIO")
-                    && prefix.key().endsWith("/")
-                    && query.remove("prefix") != null) {
+            if (client.isMinio() && prefix.key().endsWith("/") && query.remove("prefix") != null) {
                 continue;
             }
             XmlElement page = list.orThrow().xml();
