@@ -4,6 +4,7 @@ import static io.runink.tck.StepSuite.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.connector.s3.ObjectStore;
 import io.runink.connector.s3.TestServers;
 import io.runink.spi.connector.SinkContext;
@@ -12,10 +13,14 @@ import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.mapping.MappingUtil;
+import org.apache.iceberg.mapping.NameMappingParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,5 +162,53 @@ final class PyIcebergIT {
                                 + same
                                 + "2026-01-31 12:00:00.123456+00:00|b'\\x00\\x01\\xff'",
                         "None" + "|None".repeat(11));
+    }
+
+    @Test
+    void aDeleteFileWithOneRowIsApplied() throws Exception {
+        load("mode=merge key=id", PEOPLE, "1|a", "2|b", "3|c", "4|d");
+        load("mode=merge key=id", PEOPLE, "1|a", "2|changed", "3|c", "4|d");
+
+        assertThat(Lake.SERVER.table(table).currentSnapshot().summary())
+                .containsEntry("added-position-deletes", "1");
+        assertThat(scan())
+                .containsExactlyInAnyOrder("int|string", "1|a", "2|changed", "3|c", "4|d");
+    }
+
+    @Test
+    void theNameMappingAndColumnPropertiesFollowTheSchema() throws Exception {
+        String metrics = "write.metadata.metrics.column.";
+        load("mode=append", PEOPLE, "1|a");
+        Table before = Lake.SERVER.table(table);
+        before.updateProperties()
+                .set(
+                        "schema.name-mapping.default",
+                        NameMappingParser.toJson(MappingUtil.create(before.schema())))
+                .set(metrics + "name", "none")
+                .commit();
+        importFile("SELECT 2 AS id, 'b' AS name");
+        List<Field> fields =
+                new ArrayList<>(contract("id int32", "title string", "v string").fields());
+        fields.set(1, fields.get(1).withNames(null, "name"));
+        Contract evolved =
+                new Contract("T", "t", "2.0.0", "", "T", fields, List.of(), null, null, null);
+
+        load("mode=append", evolved, "3|c|x");
+        importFile("SELECT 4 AS id, 'd' AS title, 'y' AS v");
+
+        assertThat(scan())
+                .containsExactlyInAnyOrder(
+                        "int|string|string", "1|a|None", "2|b|None", "3|c|x", "4|d|y");
+        assertThat(Lake.read(table, evolved, "").rows())
+                .containsExactlyInAnyOrder("1|a|-", "2|b|-", "3|c|x", "4|d|y");
+        assertThat(Lake.SERVER.table(table).properties())
+                .containsEntry(metrics + "title", "none")
+                .doesNotContainKey(metrics + "name");
+    }
+
+    /** Adds a file without field IDs, as {@code add_files} does. */
+    private void importFile(String select) throws IOException {
+        Table current = Lake.SERVER.table(table);
+        current.newAppend().appendFile(DuckEngine.write(current, select, "")).commit();
     }
 }

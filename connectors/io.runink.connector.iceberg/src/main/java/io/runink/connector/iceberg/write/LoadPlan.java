@@ -1,6 +1,7 @@
 package io.runink.connector.iceberg.write;
 
 import io.runink.connector.iceberg.compare.ColumnRoles;
+import io.runink.connector.iceberg.schema.SchemaChange;
 import io.runink.connector.iceberg.schema.TableSchemas;
 import io.runink.connector.iceberg.table.IcebergError;
 import io.runink.connector.iceberg.table.RestCatalogClient;
@@ -120,7 +121,7 @@ record LoadPlan(
                         .orElseGet(() -> staged(catalogue.stage(schema, location)));
         TableMetadata now = table.current();
         if (version(now).equals(base) && !now.schema().sameSchema(schema)) {
-            return table.with(now.updateSchema(schema));
+            return table.with(SchemaChange.apply(now, schema));
         }
         if (!accepts(now.schema())) {
             throw IcebergError.COMMIT_OUTDATED.exception(

@@ -3,6 +3,7 @@ package io.runink.connector.iceberg.write;
 import io.runink.api.contract.Contract;
 import io.runink.connector.iceberg.compare.Comparison;
 import io.runink.connector.iceberg.compare.VersionTimes;
+import io.runink.connector.iceberg.schema.SchemaChange;
 import io.runink.connector.iceberg.schema.TableSchemas;
 import io.runink.connector.iceberg.schema.TargetColumns;
 import io.runink.connector.iceberg.table.IcebergError;
@@ -231,7 +232,7 @@ public final class StagingWriter implements ParallelWriter {
         PinnedTable pinned = PinnedTable.of(table);
         return schema.sameSchema(table.schema())
                 ? pinned
-                : pinned.with(pinned.current().updateSchema(schema));
+                : pinned.with(SchemaChange.apply(pinned.current(), schema));
     }
 
     private static boolean holdsRows(@Nullable Snapshot current) {

@@ -18,6 +18,7 @@ final class BinaryEncoder implements ValueEncoder {
     private final GrowableBuffer text = new GrowableBuffer(1024);
     private final DictionaryEncoder dictionary = new DictionaryEncoder();
     private final MinMaxStatistics bounds = new MinMaxStatistics();
+    private final boolean prefersDictionary;
     private long[] lengths = new long[128];
     private long[] indexes = new long[128];
     private int[] ends = new int[0];
@@ -28,6 +29,11 @@ final class BinaryEncoder implements ValueEncoder {
 
     /** Whether a page of this row group was dictionary-encoded. */
     private boolean dictionaryUsed;
+
+    /** With {@code prefersDictionary}, the dictionary is used even if it saves no space. */
+    BinaryEncoder(boolean prefersDictionary) {
+        this.prefersDictionary = prefersDictionary;
+    }
 
     @Override
     public void add(FieldVector column, int rows, DefinitionLevels levels) {
@@ -117,7 +123,9 @@ final class BinaryEncoder implements ValueEncoder {
         int width = IntegerEncoder.width(Math.max(1, dictionary.size() - 1));
         if (count > 0) {
             // The first page with values decides whether the row group uses the dictionary.
-            dictionaryEncodable = dictionaryEncodable && (dictionaryUsed || dictionaryPays(width));
+            dictionaryEncodable =
+                    dictionaryEncodable
+                            && (dictionaryUsed || prefersDictionary || dictionaryPays(width));
         }
         if (dictionaryEncodable && count > 0) {
             dictionaryUsed = true;

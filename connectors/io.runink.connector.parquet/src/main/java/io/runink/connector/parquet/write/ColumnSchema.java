@@ -36,6 +36,12 @@ record ColumnSchema(Type type, SchemaElement element) {
     /** The Arrow metadata key for the field ID, by which table formats identify a column. */
     static final String FIELD_ID = "PARQUET:field_id";
 
+    /**
+     * The field ID that Iceberg reserves for {@code file_path} in a position delete file. PyIceberg
+     * reads that column as a dictionary, which PyArrow cannot build from DELTA_LENGTH_BYTE_ARRAY.
+     */
+    private static final int DELETED_FILE_PATH = 2_147_483_546;
+
     static ColumnSchema of(Field field) {
         ColumnSchema column = typed(field);
         String id = field.getMetadata().get(FIELD_ID);
@@ -137,7 +143,7 @@ record ColumnSchema(Type type, SchemaElement element) {
     /** Creates the encoder for the column's values. */
     ValueEncoder encoder() {
         return switch (type) {
-            case BYTE_ARRAY -> new BinaryEncoder();
+            case BYTE_ARRAY -> new BinaryEncoder(element.getField_id() == DELETED_FILE_PATH);
             case FIXED_LEN_BYTE_ARRAY -> new WideDecimalEncoder();
             default -> new NumericEncoder(type);
         };
