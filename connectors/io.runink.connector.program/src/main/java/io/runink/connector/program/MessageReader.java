@@ -53,6 +53,7 @@ final class MessageReader implements SourceReader {
     private final JsonRows rows;
     private final JsonRow message = new JsonRow(KEYS::indexOf);
     private final SortedSet<String> others = new TreeSet<>();
+    private final boolean tap;
     private final boolean full;
     private final long mostMillis;
     private final String first;
@@ -73,6 +74,7 @@ final class MessageReader implements SourceReader {
         this.context = context;
         this.secrets = secrets;
         this.start = start;
+        this.tap = context.uri().startsWith(SingerConnector.SCHEME + ":");
         this.full = context.option("full").isPresent();
         this.mostMillis =
                 context.option("most").map(it -> Duration.parse(it).toMillis()).orElse(-1L);
@@ -209,8 +211,28 @@ final class MessageReader implements SourceReader {
             }
             warn(problem + ", which are not read", "to read a stream, add a source for it");
         }
+        if (tap && !hasRows && !announced) {
+            unannounced();
+        }
         bookmark = full ? "" : StateBookmark.of(context.uri(), state, secrets);
         return false;
+    }
+
+    /**
+     * A tap that ignores its catalog writes nothing and succeeds, so only a SCHEMA message shows
+     * that a stream is empty. A tap that resumes from a bookmark may omit it if it has no new rows.
+     */
+    private void unannounced() {
+        String problem =
+                "'" + context.uri() + "' wrote neither a schema nor a record of the stream";
+        String remedy = "if the tap expects its catalog in --properties, add select=\"properties\"";
+        if (full) {
+            throw ProgramError.STREAM.exception(
+                    problem + ", so the stream may not have been read", remedy);
+        }
+        if (first.isEmpty() || first.equals("{}")) {
+            warn(problem, remedy);
+        }
     }
 
     private void warn(String problem, String remedy) {
