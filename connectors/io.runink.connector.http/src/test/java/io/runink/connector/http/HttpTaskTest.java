@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.error.Problem;
 import io.runink.api.parameter.BoundValue;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SourceColumns;
@@ -54,6 +55,7 @@ final class HttpTaskTest {
     private List<String> secrets = List.of("api");
     private Contract contract = contract("", "status");
     private final List<String> output = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
     private String secretPrefix = "value-of-";
     private String state = "";
     private Instant until = Instant.EPOCH;
@@ -169,7 +171,7 @@ final class HttpTaskTest {
                         values,
                         this::connect,
                         all,
-                        SourceColumns.of(contract));
+                        new WarningColumns(SourceColumns.of(contract), warnings));
         return new HttpConnector()
                 .task(new TaskContext("http", target, "run-1", state, source, output::add));
     }
@@ -371,5 +373,33 @@ final class HttpTaskTest {
                 .isEqualTo("[[1.50, {\"a\":[\"b\"]}], [null, null]]");
         assertThat(post("200||{'detail': 'a'}")).isEqualTo("[[null, a]]");
         assertThat(post("200||{'detail': 'a'}", "rows=other")).startsWith("changed RNK-HTTP-018");
+    }
+
+    @Test
+    void everyJsonValueOfAResponseIsRead() throws IOException {
+        contract = contract("Result", "id");
+
+        assertThat(post("200||{'id': 1}\n{'id': 2}\n[{'id': 3}]\n")).isEqualTo("[[1], [2], [3]]");
+        assertThat(post("200||{'data': [{'id': 1}], 'n': 1}\n{'data': {'id': 2}}", "rows=data"))
+                .isEqualTo("[[1], [2]]");
+        assertThat(post("200||{'data': [{'id': 1}, {'id': 2}, {'id': 3}]}", "rows=data.1"))
+                .isEqualTo("[[2]]");
+        assertThat(post("200||[]")).isEqualTo("[]");
+        assertThat(warnings).isEmpty();
+        assertThat(post("200||{'id': 1}\n{'id'")).startsWith("changed RNK-HTTP-018");
+        assertThat(post("200||{'data': []} error", "rows=data")).startsWith("changed RNK-HTTP-018");
+    }
+
+    @Test
+    void aResultThatMayLackRowsCausesAWarning() throws IOException {
+        contract = contract("Result", "id");
+
+        assertThat(post("200|Link: </jobs?page=1>; rel=prev|[{'id': 1}]")).isEqualTo("[[1]]");
+        assertThat(post("200|Link: </jobs?page=2>; rel=next|[{'id': 1}]")).isEqualTo("[[1]]");
+        assertThat(post("200||{'data': [{'id': 1}]}")).isEqualTo("[[null]]");
+
+        assertThat(warnings)
+                .extracting(Problem::code)
+                .containsExactly("RNK-HTTP-015", "RNK-HTTP-018");
     }
 }

@@ -112,40 +112,13 @@ final class PagingTest {
                         Secrets.NONE,
                         Network.NONE,
                         options,
-                        new Columns(SourceColumns.of(ROW), warnings),
+                        new WarningColumns(SourceColumns.of(ROW), warnings),
                         "",
                         new HttpConnectorTest.Format(new JsonConnector(), options));
         try (SourceReader reader = new HttpConnector().source(context)) {
             return ConnectorSuite.readAll(reader, ROW, 3).rows().stream()
                     .map(it -> String.valueOf(it.values().getFirst()))
                     .collect(Collectors.joining());
-        }
-    }
-
-    private record Columns(SourceColumns columns, List<Problem> warnings) implements SourceColumns {
-        @Override
-        public int[] header(List<String> names) {
-            return columns.header(names);
-        }
-
-        @Override
-        public int find(String name) {
-            return columns.find(name);
-        }
-
-        @Override
-        public int known(List<String> names) {
-            return columns.known(names);
-        }
-
-        @Override
-        public List<String> positions(int count) {
-            return columns.positions(count);
-        }
-
-        @Override
-        public void warn(Problem warning) {
-            warnings.add(warning);
         }
     }
 

@@ -274,7 +274,7 @@ public final class HttpTask implements Task {
                     ? new TaskResult.Done(
                             List.of("status"),
                             List.of(List.of(Integer.toString(response.status()))))
-                    : response.rows(source.contract(), source.option("rows").orElse(""), template);
+                    : response.rows(source, template);
         }
         if (job.isEmpty() && !requests.isRead()) {
             throw Response.unusable("contains no URI to poll");

@@ -10,11 +10,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
 import com.fasterxml.jackson.core.filter.TokenFilter.Inclusion;
-import io.runink.api.contract.Contract;
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.cel.JsonExpression;
 import io.runink.connector.http.client.HttpError;
+import io.runink.connector.http.client.Links;
 import io.runink.spi.connector.ColumnNames;
+import io.runink.spi.connector.SourceContext;
 import io.runink.spi.task.TaskResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,9 +90,12 @@ record Response(HttpResponse<?> head, byte @Nullable [] body) {
         return JsonExpression.evaluate(expression, List.of(content(), http.toByteArray()));
     }
 
-    /** Returns the object, or the array of objects, at a dotted path as rows. */
-    TaskResult rows(Contract contract, String path, Template template) throws IOException {
-        ColumnNames names = new ColumnNames(contract.fields());
+    /**
+     * Returns the object, or the array of objects, at the option {@code rows} of each JSON value.
+     */
+    TaskResult rows(SourceContext source, Template template) throws IOException {
+        String path = source.option("rows").orElse("");
+        ColumnNames names = new ColumnNames(source.contract().fields());
         List<List<@Nullable String>> rows = new ArrayList<>();
         String pointer = "/" + path.replace("~", "~0").replace("/", "~1").replace('.', '/');
         try (JsonParser whole = JSON.createParser(content())) {
@@ -100,21 +106,57 @@ record Response(HttpResponse<?> head, byte @Nullable [] body) {
                                     whole,
                                     new JsonPointerBasedFilter(pointer),
                                     Inclusion.ONLY_INCLUDE_ALL,
-                                    false);
-            if (parser.nextToken() != JsonToken.START_ARRAY) {
-                rows.add(row(parser, names, template));
-            } else {
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    if (rows.size() == TaskResult.ROWS_MAX) {
-                        throw unusable("has more than " + TaskResult.ROWS_MAX + " rows");
+                                    true);
+            parser.nextToken();
+            do {
+                if (parser.currentToken() != JsonToken.START_ARRAY) {
+                    add(rows, row(parser, names, template));
+                } else {
+                    while (parser.nextToken() != JsonToken.END_ARRAY) {
+                        add(rows, row(parser, names, template));
                     }
-                    rows.add(row(parser, names, template));
                 }
-            }
+            } while (parser.nextToken() != null);
         } catch (JacksonException e) {
             throw unusable("is not valid JSON");
         }
+        warnings(rows).forEach(source.columns()::warn);
         return new TaskResult.Done(names.all(), rows);
+    }
+
+    private static void add(List<List<@Nullable String>> rows, List<@Nullable String> row) {
+        if (rows.size() == TaskResult.ROWS_MAX) {
+            throw unusable("has more than " + TaskResult.ROWS_MAX + " rows");
+        }
+        rows.add(row);
+    }
+
+    /**
+     * These are not failures, because a task may intend to read only the first page or a status.
+     */
+    private List<Problem> warnings(List<List<@Nullable String>> rows) {
+        List<Problem> warnings = new ArrayList<>();
+        if (mayHaveNextPage()) {
+            warnings.add(
+                    HttpError.SINGLE_PAGE.problem(
+                            "a task reads only one page, but the response's Link header may refer to another",
+                            "request a larger page, or read all pages with a source that has next=\"link\""));
+        }
+        if (!rows.isEmpty() && rows.stream().flatMap(List::stream).allMatch(Objects::isNull)) {
+            warnings.add(
+                    HttpError.RESPONSE.problem(
+                            "the response has no value for any column of the contract",
+                            "if its rows are nested, specify their path, as in rows=\"data\""));
+        }
+        return warnings;
+    }
+
+    private boolean mayHaveNextPage() {
+        try {
+            return Links.next(head.headers().allValues("Link")).isPresent();
+        } catch (IllegalArgumentException malformed) {
+            return true;
+        }
     }
 
     private List<@Nullable String> row(JsonParser parser, ColumnNames names, Template template)
