@@ -72,6 +72,8 @@ public final class MysqlDialects {
                                     "SELECT partition_expression"
                                             + " FROM information_schema.partitions"
                                             + OF_TABLE),
+                            entry(Sql.DEFAULT_EXPRESSIONS, columnsWith("DEFAULT_GENERATED")),
+                            entry(Sql.INVISIBLE, columnsWith("INVISIBLE")),
                             entry(Sql.NOW, "SELECT UTC_TIMESTAMP(6)"),
                             entry(Sql.HOLD, "SELECT GET_LOCK('{name}', 60)"),
                             entry(Sql.IDLE_BRIEFLY, "SET wait_timeout = {seconds}"),
@@ -245,5 +247,14 @@ public final class MysqlDialects {
                 TYPES,
                 DEFINITIONS,
                 FAILURES);
+    }
+
+    /** Returns the query for the names of a table's columns that have an attribute. */
+    private static String columnsWith(String attribute) {
+        return "SELECT column_name FROM information_schema.columns"
+                + OF_TABLE
+                + " AND extra LIKE '%"
+                + attribute
+                + "%' ORDER BY ordinal_position";
     }
 }

@@ -25,6 +25,13 @@ public enum Sql {
     LIMITS,
     /** Returns the name and default of each column of the table given as a parameter. */
     DEFAULTS,
+    /**
+     * Returns the columns of the table given as a parameter whose default is an expression, if the
+     * driver reports them as computed.
+     */
+    DEFAULT_EXPRESSIONS,
+    /** Returns the columns of the table given as a parameter that {@code SELECT *} omits. */
+    INVISIBLE,
     /** Returns the partitioning expression of the table given as a parameter. */
     PARTITIONING,
     /** Returns the current time in UTC, as text. */

@@ -46,7 +46,9 @@ record Relation(DatasetUri address, String from, List<Object> arguments, List<Co
                 address,
                 from,
                 arguments,
-                Column.of(connection, address.dialect(), from, arguments));
+                query.isPresent()
+                        ? Column.of(connection, address.dialect(), from, arguments)
+                        : Column.withInvisible(connection, address));
     }
 
     Optional<Column> column(String name) {

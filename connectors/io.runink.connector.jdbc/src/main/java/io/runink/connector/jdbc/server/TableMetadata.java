@@ -2,6 +2,7 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.FailureKind;
+import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -40,7 +41,13 @@ public record TableMetadata(
             boolean standard,
             boolean counted,
             boolean computed,
-            String comment) {}
+            String comment) {
+
+        /** Returns these properties for a column that can be written. */
+        public Facts writable() {
+            return new Facts(type, filled, standard, counted, false, comment);
+        }
+    }
 
     /**
      * A foreign key.
@@ -78,6 +85,17 @@ public record TableMetadata(
             }
             throw e;
         }
+    }
+
+    /** Returns the column names that a query finds; none if the dialect does not need the query. */
+    public static List<String> columnNames(Connection connection, DatasetUri table, Sql query)
+            throws SQLException {
+        String select = table.dialect().statements().get(query);
+        return select.isEmpty()
+                ? List.of()
+                : Connections.rows(connection, select, table.table()).stream()
+                        .map(List::getFirst)
+                        .toList();
     }
 
     /** Returns the metadata of another schema. */

@@ -2,6 +2,7 @@ package io.runink.connector.jdbc.write;
 
 import io.runink.api.error.RuninkException;
 import io.runink.connector.jdbc.dialect.Dialect;
+import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcError;
@@ -44,10 +45,17 @@ record TargetTable(
         Column.of(connection, address.dialect(), address.sql())
                 .forEach(it -> columns.put(it.name(), it));
         TableMetadata metadata = TableMetadata.of(connection, address);
+        Map<String, Facts> facts = new LinkedHashMap<>(metadata.of(address.table()));
+        if (facts.values().stream().anyMatch(Facts::computed)) {
+            for (String name :
+                    TableMetadata.columnNames(connection, address, Sql.DEFAULT_EXPRESSIONS)) {
+                facts.computeIfPresent(name, (_, it) -> it.writable());
+            }
+        }
         return new TargetTable(
                 address,
                 columns,
-                metadata.of(address.table()),
+                facts,
                 metadata.primaryKey(address.table()),
                 metadata.uniqueKeys(address.table()),
                 aliases);
