@@ -205,7 +205,10 @@ final class PostgresTablesIT {
                 .isEqualTo(new Changes(1, 0, 0, 1));
         assertThatThrownBy(() -> load("viewed", keyed("id int64"), options, "3"))
                 .hasMessageContainingAll(
-                        "RNK-POSTGRES-026", "viewed_ids", "ALTER COLUMN \"id\" TYPE bigint");
+                        "RNK-POSTGRES-026",
+                        "viewed_ids",
+                        "drop the dependent object",
+                        "ALTER COLUMN \"id\" TYPE bigint");
         assertThat(SERVER.query("SELECT * FROM viewed_ids")).containsExactly("2");
     }
 

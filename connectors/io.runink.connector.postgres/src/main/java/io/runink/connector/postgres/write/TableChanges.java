@@ -115,11 +115,15 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
     }
 
     private RuntimeException refuse(String problem) {
+        return refuse(problem, "review and run");
+    }
+
+    private RuntimeException refuse(String problem, String action) {
         List<String> all = new ArrayList<>(statements(table.address().sql()));
         plan.conflicts().forEach(it -> all.add(statement(table.address().sql(), it)));
         return PostgresError.SCHEMA_CONFLICT.exception(
                 "'" + table.address() + "' does not match the contract and the options: " + problem,
-                "write to another table, or review and run: " + String.join("; ", all));
+                "write to another table, or " + action + ": " + String.join("; ", all));
     }
 
     /** Fails if the server would reject the changes in the commit. */
@@ -145,7 +149,8 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
                 if (blocker.isPresent()) {
                     throw refuse(
                             "'%s' cannot be widened while %s depends on it"
-                                    .formatted(old, blocker.get()));
+                                    .formatted(old, blocker.get()),
+                            "drop the dependent object, and create it again after you run");
                 }
             }
         }
