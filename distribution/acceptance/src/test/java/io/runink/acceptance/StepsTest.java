@@ -150,4 +150,25 @@ final class StepsTest {
         assertThat(Files.readAllLines(runi.folder().resolve("out/revenue.csv")))
                 .containsExactly("contact,revenue", "***,125", "***,50");
     }
+
+    @Test
+    void withoutAQueueARejectedRowIsCountedOnce() throws IOException {
+        runi.write("orders.json", ROWS + "{\"id\":\"7\",\"quantity\":\"many\"}\n");
+        runi.write(
+                "copy.dsl",
+                """
+                @contract("contracts/Orders.java")
+                Scenario: Copy orders
+                  @source("json://orders.json", contract="Order")
+                  @step("filter", "price > 0")
+                  @sink("json://out/orders.json")
+                """);
+
+        JsonNode rows =
+                runi.run("run", "--scenario", "copy.dsl", "--json").exits(0).json().path("rows");
+
+        assertThat(List.of("read", "written", "quarantined", "filtered"))
+                .map(it -> rows.path(it).asInt())
+                .containsExactly(7, 5, 1, 1);
+    }
 }

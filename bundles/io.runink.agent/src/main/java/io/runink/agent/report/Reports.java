@@ -259,7 +259,8 @@ public final class Reports {
                 continue;
             }
             quarantined += figure.rejected();
-            filtered += figure.filtered();
+            // A queue without a URI discards its rows, which already count as quarantined.
+            filtered += node instanceof Node.Dlq ? 0 : figure.filtered();
             if (node instanceof Node.Source) {
                 read += figure.rowsIn();
             } else if (node instanceof Node.Sink) {
