@@ -58,7 +58,7 @@ def cases(suite: ElementTree.Element) -> Iterator[Case]:
         method = re.split(r"\W", case.get("name", ""))[0]
         children = {child.tag for child in case}
         outcome: Outcome = "passed"
-        if children & {"failure", "error"}:
+        if children & {"failure", "error", "flakyFailure", "flakyError"}:
             outcome = "failed"
         elif "skipped" in children:
             outcome = "skipped"

@@ -59,6 +59,9 @@ class ReportTest(unittest.TestCase):
     def test_one_skipped_case_fails(self):
         self.expect(report(PLAIN + seeded() + seeded("<skipped/>")), 1, "#seeded did not run")
 
+    def test_a_test_that_passes_only_when_it_is_repeated_fails(self):
+        self.expect(report(PLAIN + seeded("<flakyFailure/>")), 1, "#seeded failed")
+
     def test_a_listed_method_or_class_may_be_omitted(self):
         for name in ("a.ATest", "a.ATest#seeded"):
             self.expect(report(PLAIN, f"{name} It is slow."), 0, "1 passed, 0 failed, 1 skipped")
