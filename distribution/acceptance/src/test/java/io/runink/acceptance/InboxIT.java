@@ -26,7 +26,7 @@ final class InboxIT {
     static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         DedicatedServer.start(runi);
-        TestHerd.named("inbox", runi).grant("engines", "parts").inThreads().apply();
+        TestHerd.named("inbox", runi).grant("engines", "parts").apply();
         runi.write(
                 "Item.java",
                 """

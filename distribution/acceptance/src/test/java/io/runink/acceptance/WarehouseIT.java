@@ -173,7 +173,7 @@ final class WarehouseIT {
     void threeRolesOperateTheWarehouseInTheConsole() throws Exception {
         Browser browser = Browser.require();
         environment.put("SIGN_IN_PROVIDER", SignInProvider.installed(Browser.CHECKOUT).toString());
-        // The other two tests run these pipelines in processes.
+        // The other tests run the example in processes, and the run that is canceled has a sandbox.
         environment.put("ISOLATION", Sample.LONG ? FiveCommandsTest.level() : "none");
         browser.run("test/warehouse/run.mjs", environment, runi.folder().toString());
     }
