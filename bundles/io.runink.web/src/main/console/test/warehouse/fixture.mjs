@@ -153,7 +153,6 @@ export class Warehouse {
     await this.shell("runi herd init shop --example warehouse");
     for (const [name, content] of Object.entries({ ...FILES, "alerts.log": "" })) await this.write(name, content);
     await this.shell(PROJECT);
-    if (process.env.ISOLATION) await this.shell(`sed -i 's/^isolation = .*/isolation = "'$ISOLATION'"/' herd/*.herd`);
   }
 
   async #startMocks() {

@@ -80,11 +80,9 @@ async function failures({ test, inspect, warehouse }) {
 }
 
 async function runs({ test, inspect, warehouse }) {
-  // Canceling must kill a real process, even if the herd runs its slices in threads.
-  const isolation = process.env.ISOLATION === "none" ? "--isolation sandbox" : "";
   const start = async (name, steps) => {
     await warehouse.write("drafts/live.dsl", scenario(name, steps));
-    return JSON.parse(await warehouse.shell(`runi run --scenario drafts/live.dsl --output export=csv://herds/shop/live/actual.csv --env prod ${isolation} --detach --json`)).run;
+    return JSON.parse(await warehouse.shell("runi run --scenario drafts/live.dsl --output export=csv://herds/shop/live/actual.csv --env prod --detach --json")).run;
   };
 
   await test("an active run shows its throughput, and 100,000 lines are followed, searched and downloaded", "engineer", async (page) => {

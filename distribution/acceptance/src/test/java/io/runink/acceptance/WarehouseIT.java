@@ -173,8 +173,6 @@ final class WarehouseIT {
     void threeRolesOperateTheWarehouseInTheConsole() throws Exception {
         Browser browser = Browser.require();
         environment.put("SIGN_IN_PROVIDER", SignInProvider.installed(Browser.CHECKOUT).toString());
-        // The other tests run the example in processes, and the run that is canceled has a sandbox.
-        environment.put("ISOLATION", Sample.LONG ? FiveCommandsTest.level() : "none");
         browser.run("test/warehouse/run.mjs", environment, runi.folder().toString());
     }
 

@@ -7,7 +7,6 @@ import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceColumns;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 
 /** Adds the JSON objects that a program writes to a batch, and rejects its other lines. */
 final class JsonRows {
@@ -15,30 +14,14 @@ final class JsonRows {
     /** The default of the file connectors. */
     static final int BATCH_ROWS = 4096;
 
-    /** Singer taps set this field in a record that represents a deleted row. */
-    private static final String DELETED = "_sdc_deleted_at";
-
-    private final JsonRow row = new JsonRow(this::find);
-    private final JsonRow deletion = new JsonRow(List.of(DELETED)::indexOf);
-    private final SourceColumns columns;
+    private final JsonRow row;
     private final Lines lines;
     private final boolean hasSecrets;
 
-    /** Whether the current row has {@link #DELETED}, and the contract does not declare it. */
-    private boolean marked;
-
-    private boolean warned;
-
     JsonRows(SourceColumns columns, Lines lines, boolean hasSecrets) {
-        this.columns = columns;
+        this.row = new JsonRow(columns::find);
         this.lines = lines;
         this.hasSecrets = hasSecrets;
-    }
-
-    private int find(String name) {
-        int column = columns.find(name);
-        marked |= column == SourceColumns.NONE && name.equals(DELETED);
-        return column;
     }
 
     /** Returns whether the current line can be parsed; rejects it otherwise. */
@@ -56,15 +39,10 @@ final class JsonRows {
 
     /** Adds the object between two positions of the current line. */
     void add(RowBatch batch, long line, int from, int to) {
-        marked = false;
         JsonRow.Fault fault = row.read(lines.bytes(), from, to);
         if (fault != null) {
             Malformation kind = fault.encoding() ? Malformation.ENCODING : Malformation.SYNTAX;
             reject(batch, line, kind, fault.found());
-            return;
-        }
-        if (marked && deleted(from, to)) {
-            rejectDeletion(batch, line);
             return;
         }
         batch.begin(line);
@@ -79,24 +57,6 @@ final class JsonRows {
             }
         }
         batch.end();
-    }
-
-    /** Taps also write the field in records of existing rows, with the value null. */
-    private boolean deleted(int from, int to) {
-        return deletion.read(lines.bytes(), from, to) != null
-                || deletion.kind(0) != JsonRow.Kind.NULL;
-    }
-
-    /** Such a record often has only its key, so an upsert would set the other columns to null. */
-    private void rejectDeletion(RowBatch batch, long line) {
-        reject(batch, line, Malformation.SYNTAX, "a deletion ('" + DELETED + "' is set)");
-        if (!warned) {
-            warned = true;
-            columns.warn(
-                    ProgramError.UNREAD.problem(
-                            "the source reports deleted rows, which are rejected and remain in the target",
-                            "to load them with their time of deletion, add the column 'sdc_deleted_at' to the contract"));
-        }
     }
 
     /**

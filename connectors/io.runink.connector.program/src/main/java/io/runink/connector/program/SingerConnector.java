@@ -1,7 +1,6 @@
 package io.runink.connector.program;
 
 import io.runink.api.dag.DatasetUri;
-import io.runink.json.Json;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.ConnectorPlugin;
 import io.runink.spi.connector.SourceContext;
@@ -79,11 +78,6 @@ public final class SingerConnector implements Connector {
             TapCatalog catalog = new TapCatalog(context.uri(), json, stream);
             if (given.isEmpty()) {
                 catalog.selectFields();
-                // Database taps prefer the catalog's method to the one in their configuration.
-                if (context.option("full").isPresent()
-                        || !Json.members(config).containsKey("default_replication_method")) {
-                    catalog.defaultToFullTable();
-                }
             }
             context.option("replication-key").ifPresent(catalog::incremental);
             names = catalog.names();

@@ -82,7 +82,7 @@ final class TapCatalog {
         stream.computeIfPresent(SELECTED, (_, _) -> selected);
     }
 
-    /** Selects all fields, as some taps omit the others. */
+    /** Selects all fields, as some taps omit the others, and the full table if there is no key. */
     void selectFields() {
         for (String field : object(object(stream.get("schema")).get("properties")).keySet()) {
             Map<String, Object> metadata = metadata(stream, List.of("properties", field));
@@ -90,10 +90,6 @@ final class TapCatalog {
                 metadata.put(SELECTED, true);
             }
         }
-    }
-
-    /** Selects the full table, unless the stream has a replication method or key. */
-    void defaultToFullTable() {
         Map<String, Object> metadata = metadata(stream, List.of());
         if (Stream.of("replication_method", "replication_key")
                         .allMatch(it -> stream.get(it) == null)

@@ -32,9 +32,6 @@ final class ProgramBench implements RowBatch, Secrets, SourceColumns {
     final Map<String, List<String>> options = new HashMap<>();
     final Map<String, String> secrets = new HashMap<>();
 
-    /** The columns that other names in the source are mapped to. */
-    final Map<String, String> aliases = new HashMap<>();
-
     /** The rows, as {@code id|name}. */
     final List<String> rows = new ArrayList<>();
 
@@ -169,7 +166,7 @@ final class ProgramBench implements RowBatch, Secrets, SourceColumns {
 
     @Override
     public int find(String name) {
-        return NAMES.indexOf(aliases.getOrDefault(name, name));
+        return NAMES.indexOf(name);
     }
 
     @Override

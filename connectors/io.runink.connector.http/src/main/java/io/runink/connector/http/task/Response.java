@@ -139,8 +139,10 @@ record Response(HttpResponse<?> head, byte @Nullable [] body) {
         if (mayHaveNextPage()) {
             warnings.add(
                     HttpError.SINGLE_PAGE.problem(
-                            "a task reads only one page, but the response's Link header may refer to another",
-                            "request a larger page, or read all pages with a source that has next=\"link\""));
+                            "a task reads only one page, but the response's Link header"
+                                    + " may refer to another",
+                            "request a larger page, or read all pages with a source"
+                                    + " that has next=\"link\""));
         }
         if (!rows.isEmpty() && rows.stream().flatMap(List::stream).allMatch(Objects::isNull)) {
             warnings.add(

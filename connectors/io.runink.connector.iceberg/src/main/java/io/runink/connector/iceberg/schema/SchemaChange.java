@@ -19,7 +19,7 @@ import org.apache.iceberg.util.PropertyUtil;
 
 /**
  * Changes a table's schema together with the properties that name its columns. The library does
- * this only when it commits a schema by itself, but a sink commits it with a snapshot.
+ * this only when it commits a schema separately, but a sink commits it with a snapshot.
  */
 public final class SchemaChange {
 
@@ -74,7 +74,12 @@ public final class SchemaChange {
                 newNames.put(field.fieldId(), field);
             }
         }
-        return NameMappingParser.toJson(
-                MappingUtil.update(NameMappingParser.fromJson(json), newNames, added));
+        try {
+            return NameMappingParser.toJson(
+                    MappingUtil.update(NameMappingParser.fromJson(json), newNames, added));
+        } catch (RuntimeException e) {
+            // As in the library, a mapping that it cannot update does not prevent a schema change.
+            return json;
+        }
     }
 }

@@ -46,9 +46,7 @@ record Relation(DatasetUri address, String from, List<Object> arguments, List<Co
                 address,
                 from,
                 arguments,
-                query.isPresent()
-                        ? Column.of(connection, address.dialect(), from, arguments)
-                        : Column.withInvisible(connection, address));
+                Column.of(connection, address.dialect(), from, arguments));
     }
 
     Optional<Column> column(String name) {

@@ -2,7 +2,6 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.ColumnType;
 import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.relational.Connections;
 import io.runink.spi.connector.ColumnNames;
 import java.sql.Connection;
@@ -53,24 +52,8 @@ public record Column(
     public static List<Column> of(
             Connection connection, Dialect dialect, String from, List<Object> arguments)
             throws SQLException {
-        return selected(connection, dialect, "SELECT * FROM " + from, arguments);
-    }
-
-    /** Returns the columns of a table or view, followed by its invisible columns. */
-    public static List<Column> withInvisible(Connection connection, DatasetUri table)
-            throws SQLException {
-        StringBuilder select = new StringBuilder("SELECT *");
-        for (String name : TableMetadata.columnNames(connection, table, Sql.INVISIBLE)) {
-            select.append(", ").append(table.dialect().name(name));
-        }
-        return selected(connection, table.dialect(), select + " FROM " + table.sql(), List.of());
-    }
-
-    private static List<Column> selected(
-            Connection connection, Dialect dialect, String select, List<Object> arguments)
-            throws SQLException {
         List<Column> columns = new ArrayList<>();
-        String none = select + " WHERE 1 = 0";
+        String none = "SELECT * FROM " + from + " WHERE 1 = 0";
         try (PreparedStatement statement = Connections.prepare(connection, none, arguments);
                 ResultSet rows = statement.executeQuery()) {
             ResultSetMetaData found = rows.getMetaData();
