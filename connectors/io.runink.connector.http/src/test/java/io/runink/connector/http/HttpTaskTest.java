@@ -397,9 +397,10 @@ final class HttpTaskTest {
         assertThat(post("200|Link: </jobs?page=1>; rel=prev|[{'id': 1}]")).isEqualTo("[[1]]");
         assertThat(post("200|Link: </jobs?page=2>; rel=next|[{'id': 1}]")).isEqualTo("[[1]]");
         assertThat(post("200||{'data': [{'id': 1}]}")).isEqualTo("[[null]]");
+        assertThat(post("200||{'data': {'id': 1}}\n{'error': 1}", "rows=data")).isEqualTo("[[1]]");
 
         assertThat(warnings)
                 .extracting(Problem::code)
-                .containsExactly("RNK-HTTP-015", "RNK-HTTP-018");
+                .containsExactly("RNK-HTTP-015", "RNK-HTTP-018", "RNK-HTTP-018");
     }
 }

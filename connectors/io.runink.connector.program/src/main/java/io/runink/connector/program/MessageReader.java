@@ -226,7 +226,7 @@ final class MessageReader implements SourceReader {
         String problem =
                 "'" + context.uri() + "' wrote neither a schema nor a record of the stream";
         String remedy = "if the tap expects its catalog in --properties, add select=\"properties\"";
-        if (full) {
+        if (full && !context.option("select").orElse("").equals("none")) {
             throw ProgramError.STREAM.exception(
                     problem + ", so the stream may not have been read", remedy);
         }

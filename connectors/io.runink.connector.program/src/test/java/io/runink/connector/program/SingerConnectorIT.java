@@ -268,6 +268,15 @@ final class SingerConnectorIT {
     }
 
     @Test
+    void aTapWithoutACatalogMayOmitTheSchemaOfAnEmptyStream() throws IOException {
+        bench.option("full", "true");
+        bench.option("select", "none");
+
+        assertThat(read("")).isEmpty();
+        assertThat(bench.warnings).singleElement().asString().contains("RNK-PROGRAM-006");
+    }
+
+    @Test
     void aSilentTapCausesAWarningUnlessItResumes() throws IOException {
         read("");
         assertThat(bench.warnings)

@@ -107,8 +107,10 @@ record Response(HttpResponse<?> head, byte @Nullable [] body) {
                                     new JsonPointerBasedFilter(pointer),
                                     Inclusion.ONLY_INCLUDE_ALL,
                                     true);
+            int matches = 0;
             parser.nextToken();
             do {
+                matches++;
                 if (parser.currentToken() != JsonToken.START_ARRAY) {
                     add(rows, row(parser, names, template));
                 } else {
@@ -117,11 +119,20 @@ record Response(HttpResponse<?> head, byte @Nullable [] body) {
                     }
                 }
             } while (parser.nextToken() != null);
+            if (matches < whole.getParsingContext().getEntryCount()) {
+                source.columns().warn(skipped(path));
+            }
         } catch (JacksonException e) {
             throw unusable("is not valid JSON");
         }
         warnings(rows).forEach(source.columns()::warn);
         return new TaskResult.Done(names.all(), rows);
+    }
+
+    private static Problem skipped(String path) {
+        return HttpError.RESPONSE.problem(
+                "JSON values in the response that have no '" + path + "' were skipped",
+                "check whether the service reported an error in them");
     }
 
     private static void add(List<List<@Nullable String>> rows, List<@Nullable String> row) {
