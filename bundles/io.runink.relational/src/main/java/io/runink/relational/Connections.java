@@ -28,8 +28,15 @@ public final class Connections {
     /** Runs a statement, and returns the number of rows that it has changed. */
     public static long update(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-            return statement.getLargeUpdateCount();
+            long last = -1;
+            // SQL Server first reports the results of triggers.
+            for (boolean query = statement.execute(sql); ; query = statement.getMoreResults()) {
+                long count = query ? last : statement.getLargeUpdateCount();
+                if (!query && count < 0) {
+                    return last;
+                }
+                last = count;
+            }
         }
     }
 
@@ -116,6 +123,11 @@ public final class Connections {
             statement.close();
             throw e;
         }
+    }
+
+    /** Returns whether a FROM clause, which may have conditions, yields a row. */
+    public static boolean hasRows(Connection connection, String from) throws SQLException {
+        return ask(connection, "SELECT 1 FROM " + from).isPresent();
     }
 
     /** Returns whether a query has a row. The database must have a boolean type. */

@@ -21,6 +21,8 @@ public enum SqlError {
     TYPE_UNFIT,
     MODE_MISSING,
     KEY_UNFIT,
+    HISTORY_KEY,
+    SCHEMA_CONFLICT,
     COMMIT_OUTDATED,
     STAGING_MISSING,
     QUERY,

@@ -5,6 +5,7 @@ import io.runink.api.error.ErrorCode;
 import io.runink.api.error.RuninkException;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -62,14 +63,37 @@ public interface TableUri {
     /** Returns the quoted table name for SQL. */
     String sql();
 
+    /** Returns a name for SQL that is valid whichever database a connection has selected. */
+    default String qualified() {
+        return sql();
+    }
+
+    /** Returns the URI of another table in the same schema. */
+    TableUri beside(String other);
+
+    /** Quotes the name of a column. */
+    String name(String column);
+
     /** Quotes the names of columns and joins them with commas. */
-    String names(Collection<String> columns);
+    default String names(Collection<String> columns) {
+        return String.join(", ", columns.stream().map(this::name).toList());
+    }
 
     /** Returns the connector's code for an error. */
     ErrorCode code(SqlError error);
 
-    /** Translates the failure of a statement. */
-    RuninkException failure(SQLException e);
+    /** Translates the failure of a statement, which one of the columns may have caused. */
+    RuninkException failure(SQLException e, Collection<String> columns);
+
+    default RuninkException failure(SQLException e) {
+        return failure(e, List.of());
+    }
+
+    default void requireTable() {
+        if (!hasTable()) {
+            throw SqlError.ADDRESS.at(this, "%s specifies no table", "append /TABLE to the URI");
+        }
+    }
 
     default boolean hasTable() {
         return !table().isEmpty();

@@ -1,6 +1,7 @@
 package io.runink.spi.connector;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.error.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -153,6 +154,11 @@ public interface TwoPhaseWriter extends AutoCloseable {
      */
     default Review review(String prepared, Coverage coverage) throws IOException {
         return new Review(prepared);
+    }
+
+    /** Returns the warnings for the run's report. Called once, after {@link #review}. */
+    default List<Problem> warnings() {
+        return List.of();
     }
 
     /** Releases connections and memory. Prepared data is retained. */

@@ -1,6 +1,7 @@
 package io.runink.spi.storage;
 
 import io.runink.api.error.ErrorType;
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.table.ParquetLayout;
 import io.runink.spi.connector.FileFormat;
@@ -30,6 +31,7 @@ final class FileWriter implements ParallelWriter {
     private boolean joined;
     private boolean shared;
     private List<String> adopted = List.of();
+    private List<Problem> warnings = List.of();
     private @Nullable Open open;
 
     /**
@@ -88,11 +90,30 @@ final class FileWriter implements ParallelWriter {
                     : format;
         } catch (RuninkException e) {
             // A sink does not need the permission to list or read files.
-            if (e.problems().getFirst().type() != ErrorType.USER) {
+            Problem cause = e.problems().getFirst();
+            if (cause.type() != ErrorType.USER) {
                 throw e;
             }
+            warnings = List.of(unknownLayout(cause));
             return format;
         }
+    }
+
+    private static Problem unknownLayout(Problem cause) {
+        return new Problem(
+                cause.code(),
+                cause.type(),
+                cause.exit(),
+                cause.place(),
+                "nested columns are written as native Parquet types, although existing files may"
+                        + " store them as JSON: "
+                        + cause.message(),
+                "add nested=\"native\" or nested=\"json\" to the sink");
+    }
+
+    @Override
+    public List<Problem> warnings() {
+        return warnings;
     }
 
     private Optional<StoredFile> newest(String folder) throws IOException {

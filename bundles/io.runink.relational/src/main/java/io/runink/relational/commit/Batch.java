@@ -2,12 +2,12 @@ package io.runink.relational.commit;
 
 import io.runink.relational.Connections;
 import io.runink.relational.StagingNames;
-import io.runink.relational.TableUri;
 import io.runink.spi.connector.TwoPhaseWriter.Refusals;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
 /**
@@ -21,6 +21,10 @@ public record Batch(VectorSchemaRoot rows, boolean[] left, long first, Refusals 
     /** A staged row, by its number, and the constraint that it violates. */
     public record Violation(long number, Expected expected) {}
 
+    public long accepted() {
+        return IntStream.range(0, left.length).filter(it -> !left[it]).count();
+    }
+
     public void refuse(int row, Expected expected) {
         refused.add(row, expected.column(), expected.text());
         left[row] = true;
@@ -31,7 +35,7 @@ public record Batch(VectorSchemaRoot rows, boolean[] left, long first, Refusals 
         violations.forEach(it -> refuse((int) (it.number() - first), it.expected()));
     }
 
-    public List<Violation> violations(Connection connection, TableUri staging, Lookup lookup)
+    public List<Violation> violations(Connection connection, Staging staging, Lookup lookup)
             throws SQLException {
         String select =
                 "SELECT s.%1$s FROM %2$s s WHERE s.%1$s >= %3$s AND %4$s"
@@ -41,7 +45,7 @@ public record Batch(VectorSchemaRoot rows, boolean[] left, long first, Refusals 
     }
 
     /** Deletes rows from the staging table. */
-    public static void remove(Connection connection, TableUri staging, List<Violation> violations)
+    public static void remove(Connection connection, Staging staging, List<Violation> violations)
             throws SQLException {
         if (!violations.isEmpty()) {
             StringJoiner these = new StringJoiner(",", number(staging) + " IN (", ")");
@@ -50,7 +54,7 @@ public record Batch(VectorSchemaRoot rows, boolean[] left, long first, Refusals 
         }
     }
 
-    private static String number(TableUri staging) {
-        return staging.names(List.of(StagingNames.ROW));
+    private static String number(Staging staging) {
+        return staging.target().name(StagingNames.ROW);
     }
 }

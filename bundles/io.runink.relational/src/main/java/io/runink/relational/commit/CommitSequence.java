@@ -86,7 +86,7 @@ public abstract class CommitSequence<T extends StagedTable> {
                 commitDurably();
             }
             for (T table : tables) {
-                use(table).dropStaging(connection);
+                use(table).staging().drop(connection);
             }
             commitDurably();
             return changes;
@@ -131,6 +131,7 @@ public abstract class CommitSequence<T extends StagedTable> {
             Optional<Entry> done = log(table).committed(connection, entry, current.errors());
             done.flatMap(Entry::changes).ifPresent(it -> changes.put(entry.run(), it));
             if (done.isEmpty()) {
+                table.requireStaged(connection);
                 table.inspect(connection);
                 pending.add(table);
             }

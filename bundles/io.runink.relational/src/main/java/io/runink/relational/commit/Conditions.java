@@ -11,14 +11,15 @@ public record Conditions(TableUri table) {
     /** Returns the condition that a row {@code t} has the values of {@code s} in its columns. */
     public String equal(List<String> theirs, List<String> own) {
         return IntStream.range(0, own.size())
-                .mapToObj(it -> "t." + name(theirs.get(it)) + " = s." + name(own.get(it)))
+                .mapToObj(
+                        it -> "t." + table.name(theirs.get(it)) + " = s." + table.name(own.get(it)))
                 .collect(Collectors.joining(" AND "));
     }
 
     /** Returns the condition that no column is NULL. Only then does a foreign key apply. */
     public String filled(List<String> own) {
         return own.stream()
-                .map(it -> "s." + name(it) + " IS NOT NULL")
+                .map(it -> "s." + table.name(it) + " IS NOT NULL")
                 .collect(Collectors.joining(" AND "));
     }
 
@@ -32,9 +33,5 @@ public record Conditions(TableUri table) {
         String other = key.isEmpty() ? "" : " AND NOT (" + equal(key, key) + ")";
         return "EXISTS (SELECT 1 FROM %s t WHERE %s)"
                 .formatted(rows, equal(unique, unique) + other);
-    }
-
-    private String name(String column) {
-        return table.names(List.of(column));
     }
 }

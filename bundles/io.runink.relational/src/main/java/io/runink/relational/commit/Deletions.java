@@ -2,7 +2,6 @@ package io.runink.relational.commit;
 
 import io.runink.relational.Connections;
 import io.runink.relational.table.ModeStatements;
-import io.runink.relational.table.SchemaPlan;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import io.runink.spi.connector.TwoPhaseWriter.Review;
 import java.sql.Connection;
@@ -27,13 +26,12 @@ public record Deletions(Coverage coverage, long missing, boolean kept) {
         return new Deletions(coverage, missing, modes.kept().isPresent());
     }
 
-    /** Describes the effect of a commit that makes these deletions and these schema changes. */
-    public Review review(
-            Connection connection, ModeStatements modes, SchemaPlan plan, String prepared)
-            throws SQLException {
-        List<String> added = plan.added().stream().filter(modes.columns()::contains).toList();
-        String rows = "SELECT 1 FROM " + modes.target() + " t LIMIT 1";
-        if (!added.isEmpty() && Connections.rows(connection, rows).isEmpty()) {
+    /** Describes the effect of a commit that makes these deletions. */
+    public Review review(Connection connection, Load load, String prepared) throws SQLException {
+        ModeStatements modes = load.modes(kept);
+        List<String> added =
+                load.plan().schema().added().stream().filter(modes.columns()::contains).toList();
+        if (!added.isEmpty() && !Connections.hasRows(connection, load.rows() + " t")) {
             added = List.of();
         }
         long current = missing > 0 ? Connections.count(connection, modes.countCurrent()) : 0;

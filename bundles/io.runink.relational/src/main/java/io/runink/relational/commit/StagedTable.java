@@ -4,6 +4,7 @@ import io.runink.api.error.ErrorCode;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
 import io.runink.relational.TableUri;
 import io.runink.relational.table.CheckedWrite;
@@ -17,7 +18,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 /**
  * One sink's part of a {@link CommitSequence}. This class predicts the changes and checks them; a
@@ -32,52 +35,87 @@ public abstract class StagedTable {
         DELETE
     }
 
+    private final SinkContext context;
+    private final Deletions reviewed;
     private final Map<Phase, CheckedWrite> writes = new EnumMap<>(Phase.class);
     private Optional<Changes> changes = Optional.empty();
+    private long rows;
     private LongConsumer limit = _ -> {};
 
-    public abstract SinkContext context();
+    protected StagedTable(SinkContext context, Deletions reviewed) {
+        this.context = context;
+        this.reviewed = reviewed;
+    }
+
+    public final SinkContext context() {
+        return context;
+    }
+
+    public abstract Staging staging();
 
     public abstract TableUri address();
+
+    /** Returns the number of rows that were staged. Versions up to 1.0.0 may not record it. */
+    protected abstract OptionalLong preparedRows(Connection connection) throws SQLException;
 
     /** Finds or creates the commit log. */
     protected abstract CommitLog openLog(Connection connection) throws SQLException;
 
-    /** Fails if the staged rows are missing. The target may have changed since they were staged. */
-    protected abstract void inspect(Connection connection) throws SQLException;
+    /** Reads the definition of the target, which may have changed since the rows were staged. */
+    protected void inspect(Connection connection) throws SQLException {}
 
     /** Creates or changes the target. */
     protected abstract void alter(Connection connection) throws SQLException;
 
-    /** Counts the rows, and calls {@link #expect} or {@link #planMerge}. */
+    /** Calls {@link #planMerge}, {@link #planInsert} or {@link #planNothing}. */
     protected abstract void plan(Connection connection) throws SQLException;
-
-    protected abstract void dropStaging(Connection connection) throws SQLException;
 
     /** Returns whether the server may skip rows without failing the commit. */
     protected boolean maySkip(Connection connection) throws SQLException {
         return context().option("skipped-rows").filter("allow"::equals).isPresent();
     }
 
-    /** Sets the statements and, if the sink counts them, the changes that they must make. */
-    protected final void expect(CheckedWrite clear, CheckedWrite write, Optional<Changes> counted) {
-        writes.put(Phase.CLEAR, clear);
-        writes.put(Phase.WRITE, write);
-        changes = counted;
+    /** The later checks compare the target with the staging table, so they rely on its rows. */
+    final void requireStaged(Connection connection) throws SQLException {
+        Staging staging = staging();
+        for (Staging it : reviewed.kept() ? List.of(staging, staging.kept()) : List.of(staging)) {
+            if (!it.exists(connection)) {
+                throw address().errors().stagingMissing(it.sql());
+            }
+        }
+        rows = staging.count(connection);
+        if (rows != preparedRows(connection).orElse(rows)) {
+            throw address().errors().stagingMissing(staging.sql());
+        }
+    }
+
+    /** Records that the staging table has become the target. */
+    protected final void planNothing() {
+        changes = Optional.of(new Changes(rows, 0, 0, 0));
+    }
+
+    /** Plans an append, an upsert or a replacement, given the write for a number of rows. */
+    protected final void planInsert(
+            Connection connection, ModeStatements modes, LongFunction<CheckedWrite> insert)
+            throws SQLException {
+        long replaced = 0;
+        if (modes.options().mode() == Mode.REPLACE) {
+            String count = modes.countReplaced();
+            replaced = Connections.count(connection, count);
+            writes.put(Phase.CLEAR, CheckedWrite.of(modes.deleteReplaced(), replaced, count));
+        }
+        writes.put(Phase.WRITE, insert.apply(rows));
+        if (modes.options().counted() && modes.columns().containsAll(modes.key())) {
+            long inserted = modes.key().isEmpty() ? rows : modes.count(connection, rows).inserted();
+            changes = Optional.of(new Changes(inserted, rows - inserted, 0, replaced));
+        }
     }
 
     /**
-     * Plans a merge or a history.
-     *
-     * @param removal the phase that removes missing keys. Removing them first frees their unique
-     *     values, but a row that refers to one must first be updated
+     * Plans a merge or a history. Missing keys are removed first, which frees their unique values,
+     * unless the table is referenced: a row that refers to one must first be updated.
      */
-    protected final void planMerge(
-            Connection connection,
-            ModeStatements modes,
-            long rows,
-            Deletions reviewed,
-            Phase removal)
+    protected final void planMerge(Connection connection, ModeStatements modes, boolean referenced)
             throws SQLException {
         Changes found = modes.count(connection, rows);
         writes.put(Phase.WRITE, modes.writes(found));
@@ -106,19 +144,20 @@ public abstract class StagedTable {
         deletes(missing);
         if (missing > 0) {
             writes.put(
-                    removal, CheckedWrite.of(modes.deleteMissing(), missing, modes.countMissing()));
+                    referenced ? Phase.DELETE : Phase.CLEAR,
+                    CheckedWrite.of(modes.deleteMissing(), missing, modes.countMissing()));
         }
     }
 
-    private void deletes(long rows) {
-        limit.accept(rows);
+    private void deletes(long count) {
+        limit.accept(count);
         changes =
                 changes.map(it ->
                         new Changes(
                                 it.inserted(),
                                 it.updated(),
                                 it.unchanged(),
-                                Math.max(it.deleted(), rows)));
+                                Math.max(it.deleted(), count)));
     }
 
     public final CheckedWrite write(Phase phase) {
@@ -136,7 +175,7 @@ public abstract class StagedTable {
         if (phase != Phase.WRITE) {
             counts.forEach(this::deletes);
         }
-        long skipped = write(phase).skipped(connection, counts);
+        long skipped = write(phase).evidence().skipped(connection, counts);
         if (skipped > 0 && !maySkip(connection)) {
             throw SqlError.ROWS_SKIPPED.at(
                     address(),

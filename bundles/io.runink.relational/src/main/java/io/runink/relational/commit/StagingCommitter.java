@@ -12,14 +12,12 @@ import java.util.Optional;
 public final class StagingCommitter implements SinkCommitter {
 
     private final SinkContext context;
-    private final SinkGroup group;
-    private final Runnable drop;
+    private final SinkDialect group;
     private Optional<Changes> changes = Optional.empty();
 
-    public StagingCommitter(SinkContext context, SinkGroup group, Runnable drop) {
+    public StagingCommitter(SinkContext context, SinkDialect group) {
         this.context = context;
         this.group = group;
-        this.drop = drop;
     }
 
     @Override
@@ -35,7 +33,7 @@ public final class StagingCommitter implements SinkCommitter {
 
     @Override
     public void abort() {
-        drop.run();
+        group.login(context).run(group.staging(context)::abort);
     }
 
     @Override

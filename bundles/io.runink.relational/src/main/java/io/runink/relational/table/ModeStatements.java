@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The SQL of the modes {@code merge} and {@code history}. In all statements, the target is {@code
- * t} and the staging table is {@code s}. Only an INSERT reads the target in a subquery, because
- * MySQL forbids that in other statements.
+ * The SQL of the modes {@code replace}, {@code merge} and {@code history}. In all statements, the
+ * target is {@code t} and the staging table is {@code s}. Only an INSERT reads the target in a
+ * subquery, because MySQL forbids that in other statements.
  *
  * @param target the target's quoted name; for queries, a subquery may replace it
  * @param staging the quoted name of the staging table
@@ -71,6 +71,9 @@ public record ModeStatements(
             return "INSERT INTO %s (%s) %s".formatted(target, columns, select);
         }
 
+        /** Returns the condition that {@code t} is in the partition to replace. */
+        String partition();
+
         /** Returns the time of the commit, which is the same in all of its statements. */
         String now();
 
@@ -87,6 +90,18 @@ public record ModeStatements(
 
     /** A statement that writes staged rows. */
     public record Step(String sql, Effect effect) {}
+
+    /** Returns the query that counts the rows that {@code replace} removes. */
+    public String countReplaced() {
+        return "SELECT count(*) FROM %s t WHERE %s".formatted(target, sql.partition());
+    }
+
+    /** TRUNCATE would commit in MySQL, and show an empty table to older PostgreSQL snapshots. */
+    public String deleteReplaced() {
+        return options.where().isEmpty()
+                ? "DELETE FROM " + target
+                : sql.delete(target, sql.partition());
+    }
 
     /** Returns the query that counts the rows that are neither flagged nor closed. */
     public String countCurrent() {
@@ -151,8 +166,10 @@ public record ModeStatements(
                         .toList();
         return new CheckedWrite(
                 steps.stream().map(Step::sql).toList(),
-                counts -> agree(steps, counts, predicted),
-                countUnwritten());
+                (on, counts) ->
+                        agree(steps, counts, predicted)
+                                ? 0
+                                : Connections.count(on, countUnwritten()));
     }
 
     /** An update in a history closes one version and inserts another. */

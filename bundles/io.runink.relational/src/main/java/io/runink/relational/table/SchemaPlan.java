@@ -21,6 +21,8 @@ import java.util.function.BiFunction;
  */
 public record SchemaPlan(List<Change> changes, List<Change> conflicts) {
 
+    public static final SchemaPlan NONE = new SchemaPlan(List.of(), List.of());
+
     /** A change of a table. */
     public sealed interface Change {}
 

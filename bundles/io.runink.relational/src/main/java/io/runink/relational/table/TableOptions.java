@@ -108,6 +108,11 @@ public record TableOptions(
         return mode == Mode.MERGE || mode == Mode.HISTORY;
     }
 
+    /** Returns whether the rows of missing keys are deleted, and not flagged or closed. */
+    public boolean deletesMissing() {
+        return mode == Mode.MERGE && deleted.isEmpty();
+    }
+
     /** Returns whether the commit reports how many rows it changed. */
     public boolean counted() {
         return followsDeletes() || !where.isEmpty() || schema != SchemaPolicy.CHECK;

@@ -67,6 +67,15 @@ public record TableShape(List<TableColumn> columns, List<String> key, TableOptio
         return shape;
     }
 
+    /** Returns a shape without meaningful types, for a sink that does not change its table. */
+    public static TableShape named(List<String> names, List<String> key, TableOptions options) {
+        DataType any = DataType.of(Kind.STRING);
+        return new TableShape(
+                names.stream().map(it -> new TableColumn(it, any, false, List.of())).toList(),
+                key,
+                options);
+    }
+
     private static List<String> names(List<Field> fields, List<String> existing) {
         String[] names = fields.stream().map(ColumnNames::sourceName).toArray(String[]::new);
         int[] matched = new ColumnNames(fields).match(existing).columns();
@@ -124,6 +133,11 @@ public record TableShape(List<TableColumn> columns, List<String> key, TableOptio
     /** Returns the contract's columns, followed by the managed ones. */
     public List<TableColumn> all() {
         return Stream.concat(columns.stream(), managed().stream()).toList();
+    }
+
+    /** Returns the key that identifies rows, or an empty list if the mode needs none. */
+    public List<String> identity() {
+        return options.keyed() ? key : List.of();
     }
 
     /** Returns the primary key of a new table. */

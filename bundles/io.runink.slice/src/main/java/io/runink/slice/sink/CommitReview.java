@@ -26,6 +26,7 @@ public record CommitReview(
             coverage = unknown == 0 ? Coverage.COMPLETE : Coverage.UNKNOWN_KEYS;
         }
         TwoPhaseWriter.Review review = writer.review(prepared, coverage);
+        writer.warnings().forEach(report::warn);
         String deletes =
                 String.format(
                         Locale.ROOT,

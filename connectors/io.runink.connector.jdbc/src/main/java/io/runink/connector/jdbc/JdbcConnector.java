@@ -2,11 +2,13 @@ package io.runink.connector.jdbc;
 
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.read.CatalogReader;
+import io.runink.connector.jdbc.read.GroupSnapshot;
 import io.runink.connector.jdbc.read.SharedSnapshot;
-import io.runink.connector.jdbc.read.SingleConnectionReader;
+import io.runink.connector.jdbc.server.JdbcConfiguration;
 import io.runink.connector.jdbc.write.ScriptDatabase;
 import io.runink.connector.jdbc.write.StagingGroup;
-import io.runink.connector.jdbc.write.StagingWriter;
+import io.runink.relational.commit.StagingCommitter;
+import io.runink.relational.commit.StagingWriter;
 import io.runink.relational.task.ScriptSyntax;
 import io.runink.relational.task.SqlTasks;
 import io.runink.spi.connector.SinkCommitter;
@@ -15,6 +17,7 @@ import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.connector.TwoPhaseWriter;
+import io.runink.spi.storage.SequentialReader;
 import io.runink.spi.task.Task;
 import io.runink.spi.task.TaskConnector;
 import io.runink.spi.task.TaskContext;
@@ -44,7 +47,9 @@ abstract class JdbcConnector implements TaskConnector {
 
     @Override
     public final SourceReader source(SourceContext context) {
-        return new SingleConnectionReader(context, dialect);
+        return new SequentialReader(
+                JdbcConfiguration.of(context.configuration()).batchRows(),
+                () -> GroupSnapshot.single(context, dialect));
     }
 
     @Override
@@ -70,11 +75,11 @@ abstract class JdbcConnector implements TaskConnector {
 
     @Override
     public final TwoPhaseWriter writer(SinkContext context) {
-        return new StagingWriter(context, dialect, _ -> false);
+        return new StagingWriter(context, new StagingGroup(dialect));
     }
 
     @Override
     public final SinkCommitter committer(SinkContext context) {
-        return new StagingGroup(dialect).committer(context);
+        return new StagingCommitter(context, new StagingGroup(dialect));
     }
 }

@@ -657,8 +657,8 @@ final class JdbcTablesIT {
                 .hasMessageContainingAll("RNK-JDBC-030", "skipped 1 row");
         assertThat(SERVER.query("SELECT n FROM flagged_away")).containsExactly("0");
 
-        // Version 1.0.0 prepared the state without this mark.
-        MARIADB.commit(sink, prepared.replace(",checked", ""), 1);
+        // Version 1.0.0 prepared the state without the number of rows.
+        MARIADB.commit(sink, prepared.replace(",1?", "?"), 1);
         assertThat(SERVER.query("SELECT n FROM flagged_away")).containsExactly("5");
     }
 

@@ -8,10 +8,11 @@ import io.runink.connector.postgres.server.DeclaredTypes;
 import io.runink.connector.postgres.server.PostgresConfiguration;
 import io.runink.connector.postgres.write.GroupCommit;
 import io.runink.connector.postgres.write.ScriptDatabase;
-import io.runink.connector.postgres.write.StagingWriter;
 import io.runink.relational.ConnectionOptions;
 import io.runink.relational.SinkOptions;
 import io.runink.relational.SourceOptions;
+import io.runink.relational.commit.StagingCommitter;
+import io.runink.relational.commit.StagingWriter;
 import io.runink.relational.table.TableOptions;
 import io.runink.relational.task.SqlTasks;
 import io.runink.spi.connector.ConnectorPlugin;
@@ -134,7 +135,7 @@ public final class PostgresConnector implements TaskConnector, GroupConnector, E
 
     @Override
     public TwoPhaseWriter writer(SinkContext context) {
-        return new StagingWriter(context);
+        return new StagingWriter(context, new GroupCommit());
     }
 
     @Override
@@ -144,6 +145,6 @@ public final class PostgresConnector implements TaskConnector, GroupConnector, E
 
     @Override
     public SinkCommitter committer(SinkContext context) {
-        return new GroupCommit().committer(context);
+        return new StagingCommitter(context, new GroupCommit());
     }
 }

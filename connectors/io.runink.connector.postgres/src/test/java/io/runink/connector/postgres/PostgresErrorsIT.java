@@ -215,7 +215,7 @@ final class PostgresErrorsIT {
                 () -> prepare(sink("none", "run-e-1", "key=id"), pairs, one("1", "a")));
         fails(
                 PostgresError.COLUMN_MISSING,
-                "ADD COLUMN \"price\" numeric(9,2)",
+                "ADD \"price\" numeric(9,2)",
                 () ->
                         prepare(
                                 sink("taken", "run-e-2"),

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.arrow.vector.VectorSchemaRoot;
 import org.junit.jupiter.api.Test;
 
 /** Several tables in one snapshot and one transaction. */
@@ -202,7 +203,8 @@ final class PostgresGroupIT {
         SinkContext second = Datasets.sinkAt(uri, "run-spelled", "mode=merge", "user=clerk");
 
         try (TwoPhaseWriter writer = new PostgresConnector().writer(first)) {
-            assertThatThrownBy(() -> writer.describe(ROW, List.of(other(second, List.of()))))
+            writer.describe(ROW, List.of(other(second, List.of())));
+            assertThatThrownBy(() -> writer.write(VectorSchemaRoot.of()))
                     .hasMessageContainingAll("RNK-POSTGRES-001", "also writes", "spelled");
         }
     }

@@ -1,5 +1,6 @@
 package io.runink.connector.jdbc.dialect;
 
+import io.runink.relational.Column;
 import io.runink.relational.FailureKind;
 import java.util.Arrays;
 import java.util.Collection;
@@ -80,5 +81,10 @@ public record Dialect(
                 .filter(it -> Arrays.asList(it.getValue().split(" ")).contains(text))
                 .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    /** Returns the expression that yields a column's text or bytes, given its name in SQL. */
+    public String select(Column column, String name) {
+        return type(column.type(), column.precision()).select().formatted(name);
     }
 }

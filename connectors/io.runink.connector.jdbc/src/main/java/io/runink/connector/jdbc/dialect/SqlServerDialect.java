@@ -17,7 +17,10 @@ public final class SqlServerDialect {
             new Statements(
                     List.of(
                             // Otherwise the user's language may put 2026-02-01 in January.
-                            "SET DATEFORMAT ymd", "SET LOCK_TIMEOUT 60000", "SET XACT_ABORT ON"),
+                            "SET DATEFORMAT ymd",
+                            "SET LOCK_TIMEOUT 60000",
+                            "SET NOCOUNT OFF",
+                            "SET XACT_ABORT ON"),
                     List.of(
                             // A pending lock blocks writers, so wait only briefly.
                             "SET LOCK_TIMEOUT 5000",

@@ -2,11 +2,12 @@ package io.runink.connector.jdbc.erase;
 
 import io.runink.api.contract.Field;
 import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.server.Column;
+import io.runink.connector.jdbc.server.Columns;
 import io.runink.connector.jdbc.server.ConnectionFactory;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ForeignKey;
 import io.runink.connector.jdbc.server.TableMetadata;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.ValueKind;
 import io.runink.spi.connector.ColumnNames;
@@ -36,7 +37,8 @@ public final class PersonRows implements MatchingRows {
     private final List<KeyValue> anyOf;
 
     public PersonRows(SinkContext context, Dialect dialect, List<KeyValue> anyOf) {
-        this.address = DatasetUri.parse(context.uri(), dialect).requireTable();
+        this.address = DatasetUri.parse(context.uri(), dialect);
+        address.requireTable();
         this.login = new ConnectionFactory(address, context.options(), context.secrets());
         this.anyOf = anyOf;
     }
@@ -61,13 +63,11 @@ public final class PersonRows implements MatchingRows {
                     values.get(index).ignoreCase()
                             ? "CAST(LOWER(TRIM(CONVERT(%s USING utf8mb4))) AS BINARY)"
                             : "CAST(TRIM(CONVERT(%s USING utf8mb4)) AS BINARY)";
-            return text.formatted(column.type().select().formatted(name))
-                    + " = "
-                    + text.formatted("?");
+            return text.formatted(dialect.select(column, name)) + " = " + text.formatted("?");
         }
 
         private boolean numeric(int index) {
-            ValueKind form = columns.get(index).type().form();
+            ValueKind form = columns.get(index).form();
             return values.get(index).column().type().kind().numeric()
                     && (form == ValueKind.WHOLE || form == ValueKind.DECIMAL);
         }
@@ -91,7 +91,7 @@ public final class PersonRows implements MatchingRows {
             if (!TableMetadata.exists(connection, address)) {
                 return withoutTable;
             }
-            List<Column> all = Column.withInvisible(connection, address, true);
+            List<Column> all = Columns.withInvisible(connection, address, true);
             List<Column> columns = anyOf.stream().map(it -> column(it.column(), all)).toList();
             return work.run(connection, new Filter(address.dialect(), anyOf, columns));
         });

@@ -2,16 +2,17 @@ package io.runink.connector.jdbc.read;
 
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.Sql;
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.connector.jdbc.server.TableMetadata.Facts;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
 import io.runink.relational.StagingNames;
 import io.runink.relational.UnreadTables;
 import io.runink.relational.ValueKind;
+import io.runink.relational.table.TargetTable.Trait;
 import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.SourceContext;
 import java.sql.Connection;
@@ -128,7 +129,7 @@ record CatalogEntries(Connection connection, DatasetUri address) {
             row.put(Catalogue.NAME, column.name());
             row.put(Catalogue.TYPE, column.contractType());
             row.put(Catalogue.NATIVE_TYPE, column.described());
-            row.put(Catalogue.LOCAL, Boolean.toString(column.type().form() == ValueKind.LOCAL));
+            row.put(Catalogue.LOCAL, Boolean.toString(column.form() == ValueKind.LOCAL));
             row.putAll(details.getOrDefault(column.name(), Map.of()));
             rows.add(known(row));
         }
@@ -151,7 +152,7 @@ record CatalogEntries(Connection connection, DatasetUri address) {
             }
             Map<String, String> row = new LinkedHashMap<>();
             row.put(Catalogue.COMMENT, its.comment());
-            row.put(Catalogue.REQUIRED, Boolean.toString(its.filled()));
+            row.put(Catalogue.REQUIRED, Boolean.toString(its.traits().contains(Trait.NOT_NULL)));
             row.put(Catalogue.UNIQUE, Boolean.toString(unique.contains(List.of(name))));
             if (key.contains(name)) {
                 row.put(Catalogue.KEY_POSITION, Integer.toString(key.indexOf(name) + 1));

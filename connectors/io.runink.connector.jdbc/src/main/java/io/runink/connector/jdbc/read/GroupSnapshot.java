@@ -23,24 +23,33 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads several tables of a database, one after another, in one transaction. */
+/** Reads tables, views or queries of a database, one after another, in one transaction. */
 public final class GroupSnapshot implements SourceGroup {
 
     private final Dialect dialect;
+    private final boolean single;
     private final Connection connection;
     private final Map<List<Object>, IncrementalFilter> filters = new HashMap<>();
     private final Set<String> read = new HashSet<>();
     private @Nullable ResultReader last;
+    private volatile boolean reading;
 
     /** Takes the snapshot. */
     public GroupSnapshot(List<SourceContext> members, Dialect dialect) {
+        this(members, dialect, false);
+    }
+
+    private GroupSnapshot(List<SourceContext> members, Dialect dialect, boolean single) {
+        this.single = single;
         SourceContext first = members.getFirst();
         DatasetUri address = DatasetUri.parse(first.uri(), dialect);
         ConnectionFactory login = new ConnectionFactory(address, first.options(), first.secrets());
         this.dialect = dialect;
         this.connection = login.open();
         try {
-            List<TableMetadata.Table> tables = TableMetadata.of(connection, address).tables();
+            // A single statement is consistent in any storage engine.
+            List<TableMetadata.Table> tables =
+                    single ? List.of() : TableMetadata.of(connection, address).tables();
             for (SourceContext member : members) {
                 address = DatasetUri.parse(member.uri(), dialect);
                 Relation relation = Relation.find(connection, address, member);
@@ -61,6 +70,11 @@ public final class GroupSnapshot implements SourceGroup {
             close();
             throw e;
         }
+    }
+
+    /** Opens a source in a separate snapshot. */
+    public static SplitSource single(SourceContext context, Dialect dialect) {
+        return new GroupSnapshot(List.of(context), dialect, true).open(context);
     }
 
     private void require(
@@ -107,7 +121,11 @@ public final class GroupSnapshot implements SourceGroup {
             }
 
             @Override
-            public void close() {}
+            public void close() {
+                if (single) {
+                    GroupSnapshot.this.close();
+                }
+            }
         };
     }
 
@@ -121,6 +139,7 @@ public final class GroupSnapshot implements SourceGroup {
             Relation relation = Relation.find(connection, address, member);
             new CatalogEntries(connection, address).reportUnread(member, read);
             Selection selection = Selection.of(member, relation);
+            reading = true;
             last =
                     new ResultReader(
                             address,
@@ -132,7 +151,7 @@ public final class GroupSnapshot implements SourceGroup {
                             selection,
                             JdbcConfiguration.of(member.configuration()).batchRows(),
                             false,
-                            _ -> {});
+                            whole -> reading = !whole);
             return last;
         } catch (SQLException e) {
             throw ServerFailures.reading(e, address);
@@ -141,6 +160,10 @@ public final class GroupSnapshot implements SourceGroup {
 
     @Override
     public void close() {
-        Connections.abort(connection);
+        if (single && !reading) {
+            Connections.close(connection);
+        } else {
+            Connections.abort(connection);
+        }
     }
 }

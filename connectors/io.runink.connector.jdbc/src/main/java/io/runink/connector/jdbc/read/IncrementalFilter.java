@@ -4,8 +4,8 @@ import io.runink.api.error.RuninkException;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.dialect.Statements;
 import io.runink.connector.jdbc.server.Arguments;
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.SourceOptions;
 import io.runink.relational.ValueKind;
@@ -154,13 +154,13 @@ record IncrementalFilter(String condition, String bookmark) {
     }
 
     private static ZoneId zone(SourceContext context, Column column) {
-        if (column.type().form() == ValueKind.INSTANT) {
+        if (column.form() == ValueKind.INSTANT) {
             return ZoneOffset.UTC;
         }
-        if (column.type().form() != ValueKind.LOCAL) {
+        if (column.form() != ValueKind.LOCAL) {
             throw option(
                     context,
-                    "has 'since' with a column of type '" + column.typeName() + "'",
+                    "has 'since' with a column of type '" + column.type() + "'",
                     "specify a column with the date and time of a row's last change");
         }
         return ZoneId.of(

@@ -1,8 +1,8 @@
 package io.runink.connector.jdbc.read;
 
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.TableMetadata;
+import io.runink.relational.Column;
 import io.runink.relational.ValueKind;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -42,8 +42,8 @@ record KeyRanges(String key, long first, long last, long width) {
     }
 
     private static boolean whole(Column column) {
-        return column.type().form() == ValueKind.WHOLE
-                || (column.type().form() == ValueKind.DECIMAL
+        return column.form() == ValueKind.WHOLE
+                || (column.form() == ValueKind.DECIMAL
                         && column.precision() > 0
                         && column.scale() == 0);
     }

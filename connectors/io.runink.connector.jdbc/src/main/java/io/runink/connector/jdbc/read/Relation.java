@@ -3,8 +3,9 @@ package io.runink.connector.jdbc.read;
 import io.runink.api.parameter.BoundValue;
 import io.runink.api.parameter.ParameterSyntax;
 import io.runink.connector.jdbc.server.Arguments;
-import io.runink.connector.jdbc.server.Column;
+import io.runink.connector.jdbc.server.Columns;
 import io.runink.connector.jdbc.server.DatasetUri;
+import io.runink.relational.Column;
 import io.runink.relational.SourceOptions;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SourceContext;
@@ -40,8 +41,9 @@ record Relation(DatasetUri address, String from, List<Object> arguments, List<Co
                 from,
                 arguments,
                 query.isPresent()
-                        ? Column.of(connection, address.dialect(), from, arguments)
-                        : Column.withInvisible(connection, address, declaresGeneratedKey(context)));
+                        ? Columns.of(connection, address.dialect(), from, arguments)
+                        : Columns.withInvisible(
+                                connection, address, declaresGeneratedKey(context)));
     }
 
     Optional<Column> column(String name) {
@@ -53,6 +55,6 @@ record Relation(DatasetUri address, String from, List<Object> arguments, List<Co
     }
 
     private static boolean declaresGeneratedKey(SourceContext context) {
-        return new ColumnNames(context.contract().fields()).find(Column.GENERATED_KEY) >= 0;
+        return new ColumnNames(context.contract().fields()).find(Columns.GENERATED_KEY) >= 0;
     }
 }

@@ -2,7 +2,7 @@ package io.runink.connector.jdbc.read;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
-import io.runink.connector.jdbc.server.Column;
+import io.runink.relational.Column;
 import io.runink.relational.ValueKind;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
@@ -31,8 +31,10 @@ record Selection(List<Selected> columns) {
                 Column column = found.get(i);
                 selected.add(
                         new Selected(
-                                column.type().select().formatted(relation.reference(column)),
-                                column.type().form(),
+                                relation.address()
+                                        .dialect()
+                                        .select(column, relation.reference(column)),
+                                column.form(),
                                 places[i],
                                 wanted(context.contract().fields(), places[i])));
             }

@@ -1,13 +1,13 @@
 package io.runink.connector.jdbc.read;
 
 import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.ConnectionFactory;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcConfiguration;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.Transactions;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;

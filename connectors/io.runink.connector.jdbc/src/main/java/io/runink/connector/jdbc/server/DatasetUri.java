@@ -9,7 +9,6 @@ import io.runink.relational.SqlError;
 import io.runink.relational.TableUri;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.List;
 
 /**
  * A URI of the form {@code scheme://host:port/DATABASE/TABLE}, or {@code …/SCHEMA.TABLE} if the
@@ -51,37 +50,29 @@ public record DatasetUri(
                 : '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    /** Fails unless the URI names a table or view. */
-    public DatasetUri requireTable() {
-        if (!hasTable()) {
-            throw JdbcError.ADDRESS.exception(
-                    place() + " specifies no table",
-                    "specify HOST/DATABASE/TABLE after the scheme");
-        }
-        return this;
-    }
-
-    /** Returns the quoted table name with that of its database. */
+    @Override
     public String qualified() {
-        return dialect.name(database, schema, table);
+        return dialect.has(DialectFeature.SCHEMAS) ? sql() : dialect.name(database, table);
     }
 
     @Override
-    public String names(Collection<String> columns) {
-        return dialect.names(columns);
+    public String name(String column) {
+        return dialect.name(column);
     }
 
     @Override
     public ErrorCode code(SqlError error) {
-        return JdbcError.valueOf(error.name());
+        return error == SqlError.HISTORY_KEY
+                ? JdbcError.SCHEMA_CONFLICT
+                : JdbcError.valueOf(error.name());
     }
 
     @Override
-    public RuninkException failure(SQLException e) {
-        return ServerFailures.of(e, this, List.of());
+    public RuninkException failure(SQLException e, Collection<String> columns) {
+        return ServerFailures.of(e, this, columns);
     }
 
-    /** Returns the URI of another table in the same schema. */
+    @Override
     public DatasetUri beside(String other) {
         return new DatasetUri(dialect, server, database, schema, other);
     }

@@ -2,6 +2,7 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.dialect.Statements;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
@@ -42,7 +43,7 @@ public record Encodings(Map<String, CharsetEncoder> columns) {
     /** Returns whether a column can store every character of a string. */
     public boolean hold(String text, Column column) {
         CharsetEncoder encoder = columns.get(column.name());
-        if (encoder == null && !column.typeName().toUpperCase(Locale.ROOT).startsWith("N")) {
+        if (encoder == null && !column.type().toUpperCase(Locale.ROOT).startsWith("N")) {
             encoder = columns.get(ALL);
         }
         return encoder == null || encoder.canEncode(text);

@@ -2,17 +2,24 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.Sql;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Attribute;
+import io.runink.relational.table.TargetTable.Trait;
+import io.runink.relational.table.TargetTable.UniqueKey;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -27,27 +34,8 @@ public record TableMetadata(
 
     private static final String COLUMN = "COLUMN_NAME";
 
-    /**
-     * Column properties that result set metadata does not provide.
-     *
-     * @param filled whether the column is NOT NULL
-     * @param standard whether the column has a default or generated value
-     * @param counted whether the column auto-increments
-     * @param computed whether the column is computed and cannot be written
-     */
-    public record Facts(
-            String type,
-            boolean filled,
-            boolean standard,
-            boolean counted,
-            boolean computed,
-            String comment) {
-
-        /** Returns these properties for a column that can be written. */
-        public Facts writable() {
-            return new Facts(type, filled, standard, counted, false, comment);
-        }
-    }
+    /** Column properties that result set metadata does not provide. */
+    public record Facts(String type, Set<Trait> traits, String comment) {}
 
     /**
      * A foreign key.
@@ -98,6 +86,36 @@ public record TableMetadata(
                         .toList();
     }
 
+    /** Returns the definition of a table. Its first key is the primary key, which may be empty. */
+    public static TargetTable target(Connection connection, DatasetUri address)
+            throws SQLException {
+        if (!exists(connection, address)) {
+            return TargetTable.undefined(address, false);
+        }
+        TableMetadata metadata = of(connection, address);
+        Map<String, Facts> facts = metadata.of(address.table());
+        Map<String, Attribute> columns = new LinkedHashMap<>();
+        for (Column it : Columns.withInvisible(connection, address, false)) {
+            Facts its = facts.getOrDefault(it.name(), new Facts(it.type(), Set.of(), ""));
+            if (its.traits().contains(Trait.COMPUTED)
+                    && columnNames(connection, address, Sql.DEFAULT_EXPRESSIONS)
+                            .contains(it.name())) {
+                its.traits().remove(Trait.COMPUTED);
+            }
+            columns.put(it.name(), new Attribute(it, its.type(), its.traits()));
+        }
+        List<String> primary = metadata.primaryKey(address.table());
+        List<UniqueKey> keys = new ArrayList<>(List.of(new UniqueKey("", primary, true, false)));
+        for (var index : metadata.uniqueKeys(address.table()).entrySet()) {
+            if (keys.getFirst().name().isEmpty() && keys.getFirst().consistsOf(index.getValue())) {
+                keys.set(0, new UniqueKey(index.getKey(), primary, true, false));
+            } else {
+                keys.add(new UniqueKey(index.getKey(), index.getValue(), false, false));
+            }
+        }
+        return new TargetTable(address, true, columns, keys);
+    }
+
     /** Returns the metadata of another schema. */
     public TableMetadata in(String other) {
         return new TableMetadata(metadata, catalog, other);
@@ -124,21 +142,22 @@ public record TableMetadata(
                 String table = text(found, "TABLE_NAME");
                 String name = text(found, COLUMN);
                 String type = text(found, "TYPE_NAME");
-                boolean filled = found.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls;
+                Set<Trait> traits = EnumSet.noneOf(Trait.class);
+                if (found.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls) {
+                    traits.add(Trait.NOT_NULL);
+                }
                 String comment = text(found, "REMARKS");
-                boolean standard = found.getString("COLUMN_DEF") != null;
-                boolean counted = "YES".equals(found.getString("IS_AUTOINCREMENT"));
-                boolean computed = "YES".equals(found.getString("IS_GENERATEDCOLUMN"));
+                if (found.getString("COLUMN_DEF") != null) {
+                    traits.add(Trait.DEFAULTED);
+                }
+                if ("YES".equals(found.getString("IS_AUTOINCREMENT"))) {
+                    traits.addAll(Set.of(Trait.DEFAULTED, Trait.AUTO_INCREMENT));
+                }
+                if ("YES".equals(found.getString("IS_GENERATEDCOLUMN"))) {
+                    traits.add(Trait.COMPUTED);
+                }
                 columns.computeIfAbsent(table, _ -> new LinkedHashMap<>())
-                        .put(
-                                name,
-                                new Facts(
-                                        type,
-                                        filled,
-                                        standard || counted,
-                                        counted,
-                                        computed,
-                                        comment));
+                        .put(name, new Facts(type, traits, comment));
             }
         }
         return columns;

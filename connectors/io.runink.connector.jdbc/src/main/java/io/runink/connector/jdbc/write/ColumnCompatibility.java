@@ -1,58 +1,64 @@
 package io.runink.connector.jdbc.write;
 
+import io.runink.api.contract.Contract;
 import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.server.Column;
+import io.runink.relational.Column;
 import io.runink.relational.ContractTypes;
-import io.runink.relational.SinkErrors;
 import io.runink.relational.ValueKind;
-import org.apache.arrow.vector.types.pojo.ArrowType;
+import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TargetTable;
+import io.runink.spi.connector.ColumnNames;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.arrow.vector.types.pojo.Field;
 
 /** Determines whether a table column can store the values of a contract column. */
-final class ColumnCompatibility {
+record ColumnCompatibility(Dialect dialect) implements TablePlan.ColumnRules {
 
     /** Drivers report a larger scale for a float without a fixed number of decimal places. */
     private static final int SCALE_MAX = 30;
 
-    private ColumnCompatibility() {}
-
-    /**
-     * Returns the SQL type for a new column.
-     *
-     * @param key whether the column is part of a key; long strings cannot be indexed
-     */
-    static String sqlType(Field field, Dialect dialect, boolean key) {
-        String name = ContractTypes.of(field);
-        int digits = name.indexOf('(');
-        if (digits > 0) {
-            return definition(dialect, name.substring(0, digits)) + name.substring(digits);
-        }
-        return definition(dialect, key && name.equals("string") ? "key" : name);
+    /** A column that several fields match belongs only to the field with exactly its name. */
+    @Override
+    public List<String> names(TargetTable table, Contract contract) {
+        List<String> own = contract.fields().stream().map(it -> it.name()).toList();
+        List<String> found = own.stream().map(it -> name(table, contract, it)).toList();
+        return IntStream.range(0, own.size())
+                .mapToObj(it ->
+                        (Collections.frequency(found, found.get(it)) > 1 ? own : found).get(it))
+                .toList();
     }
 
-    private static String definition(Dialect dialect, String name) {
-        String type = dialect.definitions().get(name);
-        if (type == null) {
-            throw new IllegalArgumentException("unsupported column type: " + name);
-        }
-        return type;
+    /** Returns the table's spelling of a name, or else that of the column's {@code @Name}. */
+    static String name(TargetTable table, Contract contract, String name) {
+        Optional<String> alias =
+                contract.fields().stream()
+                        .filter(it -> it.name().equals(name))
+                        .map(ColumnNames::sourceName)
+                        .findFirst();
+        return table.spelling(name).or(() -> alias.flatMap(table::spelling)).orElse(name);
     }
 
-    /** Rejects a column that would alter values. */
-    static void require(Field field, Column column, Dialect dialect, SinkErrors errors) {
-        if (!fits(field.getType(), column)) {
-            throw errors.typeUnfit(
-                    column.name(), column.described(), sqlType(field, dialect, false));
-        }
+    /** Long strings cannot be indexed, so those in a key have another type. */
+    @Override
+    public String sqlType(Field field, boolean key) {
+        String[] parts = ContractTypes.of(field).split("(?=\\()", 2);
+        String name = key && parts[0].equals("string") ? "key" : parts[0];
+        return dialect.definitions().get(name) + (parts.length > 1 ? parts[1] : "");
     }
 
-    static boolean fits(ArrowType type, Column column) {
-        ValueKind form = column.type().form();
-        int scale = column.free() ? Integer.MAX_VALUE : column.scale();
+    @Override
+    public boolean stores(Field field, Column column) {
+        ValueKind form = column.form();
+        // Oracle describes a NUMBER of any precision and scale in this way.
+        boolean free = form == ValueKind.DECIMAL && column.precision() == 0 && column.scale() < 0;
+        int scale = free ? Integer.MAX_VALUE : column.scale();
         boolean rounds =
                 (form == ValueKind.FLOAT || form == ValueKind.DOUBLE)
                         && scale > 0
                         && scale <= SCALE_MAX;
-        return !rounds && form.stores(type, scale);
+        return !rounds && form.stores(field.getType(), scale);
     }
 }

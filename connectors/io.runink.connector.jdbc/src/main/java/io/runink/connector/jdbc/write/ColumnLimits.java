@@ -3,8 +3,8 @@ package io.runink.connector.jdbc.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.runink.connector.jdbc.dialect.Sql;
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.DatasetUri;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -57,17 +57,13 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
     boolean refersToMissing(Connection connection, List<TableCommit> cycle) throws SQLException {
         for (TableCommit child : cycle) {
             for (ForeignKey key : from(child)) {
-                Optional<String> select =
+                Optional<String> missing =
                         written(key.parent())
                                 .filter(cycle::contains)
-                                .flatMap(TableCommit::missingRows)
-                                .map(it ->
-                                        "SELECT 1 FROM %s p JOIN %s c ON %s LIMIT 1"
-                                                .formatted(
-                                                        it,
-                                                        child.rows(),
-                                                        key.match(child.address().dialect())));
-                if (select.isPresent() && Connections.ask(connection, select.get()).isPresent()) {
+                                .flatMap(it -> it.missingRows(key.referenced()));
+                String join =
+                        " p JOIN " + child.rows() + " c ON " + key.match(child.address().dialect());
+                if (missing.isPresent() && Connections.hasRows(connection, missing.get() + join)) {
                     return true;
                 }
             }
@@ -128,10 +124,7 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
                         .collect(Collectors.joining());
         String select =
                 "SELECT 1 FROM %s c WHERE %s%s"
-                        .formatted(
-                                child.staging().address().qualified(),
-                                filled,
-                                orphan(dialect, key, parent));
+                        .formatted(child.staging().sql(), filled, orphan(dialect, key, parent));
         if (Connections.ask(connection, select).isPresent()) {
             throw JdbcError.VALUE_REFUSED.exception(
                     "rows of %s violate the foreign key '%s': '%s' would lack their parents"
@@ -168,7 +161,7 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
         String old = absent(dialect, key, parent.survivors(key.referenced()));
         // In other columns, the staging table contains generated values.
         return parent.writes(key.referenced())
-                ? absent(dialect, key, parent.staging().address().qualified()) + " AND " + old
+                ? absent(dialect, key, parent.staging().sql()) + " AND " + old
                 : old;
     }
 

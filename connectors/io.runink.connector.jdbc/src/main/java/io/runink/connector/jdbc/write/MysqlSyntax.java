@@ -2,7 +2,13 @@ package io.runink.connector.jdbc.write;
 
 import io.runink.api.contract.DataType;
 import io.runink.connector.jdbc.server.Arguments;
+import io.runink.relational.SqlError;
+import io.runink.relational.ValueKind;
+import io.runink.relational.table.Equality;
 import io.runink.relational.table.ModeStatements;
+import io.runink.relational.table.SchemaPlan;
+import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TargetTable;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -12,20 +18,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The SQL of {@code merge} and {@code history} in MySQL and MariaDB.
+ * The SQL of {@code replace}, {@code merge} and {@code history} in MySQL and MariaDB.
  *
  * @param now an expression for the time of the commit
  */
-record MysqlSyntax(TableSchema schema, String now) implements ModeStatements.Syntax {
+record MysqlSyntax(TablePlan plan, String now) implements ModeStatements.Syntax {
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,38}(\\.[0-9]{1,38})?");
 
     /** Converts a user's value to SQL that contains none of its text; empty if it is invalid. */
-    static Optional<String> literal(String value, DataType type) {
+    private static Optional<String> literal(String value, DataType type) {
         Optional<String> text = Optional.of(value);
         try {
             return switch (type.kind()) {
@@ -58,7 +66,7 @@ record MysqlSyntax(TableSchema schema, String now) implements ModeStatements.Syn
 
     @Override
     public String name(String column) {
-        return schema.address().dialect().name(column);
+        return plan.table().address().name(column);
     }
 
     /** Uses the index's collation. The writer rejects keys that are equal only under it. */
@@ -76,7 +84,7 @@ record MysqlSyntax(TableSchema schema, String now) implements ModeStatements.Syn
 
     /** Equality would ignore what a collation does, and the sign of zero, which ATAN2 reveals. */
     private String comparison(String column) {
-        return switch (schema.form(column)) {
+        return switch (form(column)) {
             case TEXT, PADDED, JSON -> "CAST(s.%1$s AS BINARY) <=> CAST(t.%1$s AS BINARY)";
             case FLOAT, DOUBLE -> "s.%1$s <=> t.%1$s AND ATAN2(s.%1$s, -1) <=> ATAN2(t.%1$s, -1)";
             default -> "s.%1$s <=> t.%1$s";
@@ -102,5 +110,52 @@ record MysqlSyntax(TableSchema schema, String now) implements ModeStatements.Syn
     @Override
     public String next(String time) {
         return time + " + INTERVAL 1 MICROSECOND";
+    }
+
+    /** Returns the target's rows with the columns that they will have, for a FROM clause. */
+    String rows(StagingTable staging) {
+        if (!plan.table().exists()) {
+            return "(SELECT * FROM " + staging.sql() + " WHERE 1 = 0)";
+        }
+        String target = staging.target().qualified();
+        SchemaPlan changes = plan.schema();
+        StringJoiner select = new StringJoiner(", ", "(SELECT ", " FROM " + target + ")");
+        plan.table().names().forEach(it -> select.add(name(it) + " AS " + name(changes.after(it))));
+        changes.added().forEach(it -> select.add("NULL AS " + name(it)));
+        return plan.alters() ? select.toString() : target;
+    }
+
+    /** Returns the kind of an existing column. A new one has no values yet, and counts as text. */
+    private ValueKind form(String column) {
+        TargetTable.Attribute found = plan.table().columns().get(plan.schema().before(column));
+        return found == null ? ValueKind.TEXT : found.column().form();
+    }
+
+    /** Returns the condition that a row has the value of one equality of {@code where}. */
+    String condition(Equality equality, String alias) {
+        String column = equality.column();
+        DataType type = plan.shape().columns().get(plan.shape().names().indexOf(column)).type();
+        Optional<String> literal = literal(equality.value(), type);
+        if (literal.isEmpty()) {
+            throw SqlError.OPTION.at(
+                    plan.table().address(),
+                    "option 'where' of %s has no valid '" + type + "' for column '" + column + "'",
+                    "compare a string, exact number, boolean, date or timestamp"
+                            + " column with a value of its type");
+        }
+        String equal = "%1$s <=> %2$s";
+        if (type.kind() == DataType.Kind.STRING
+                && Set.of(ValueKind.TEXT, ValueKind.PADDED, ValueKind.JSON)
+                        .contains(form(column))) {
+            equal += " AND CAST(CONVERT(%1$s USING utf8mb4) AS BINARY) = CAST(%2$s AS BINARY)";
+        }
+        return equal.formatted(alias + "." + name(column), literal.get());
+    }
+
+    @Override
+    public String partition() {
+        return plan.shape().options().where().stream()
+                .map(it -> " AND " + condition(it, "t"))
+                .collect(Collectors.joining("", "(1 = 1", ")"));
     }
 }

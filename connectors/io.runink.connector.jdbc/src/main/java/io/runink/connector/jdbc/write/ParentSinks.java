@@ -5,16 +5,21 @@ import io.runink.api.error.RuninkException;
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.connector.jdbc.server.TableMetadata.Reference;
 import io.runink.relational.Connections;
 import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.Expected;
 import io.runink.relational.commit.Lookup;
+import io.runink.relational.commit.StagingWriter;
+import io.runink.relational.table.TablePlan;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,18 +29,43 @@ import java.util.stream.Stream;
  * Checks foreign keys to tables that the same run writes. A parent's new rows are in its staging
  * table until its commit, which precedes that of the child.
  *
+ * @param references the foreign keys to other tables
+ * @param selfReferencing whether the table has a key to itself, which may refer to a staged row
  * @param others the run's other sinks
- * @param together tests whether the sink with a URI is checked and committed with this one
  */
-record ParentSinks(StagingTable staging, List<OtherSink> others, Predicate<String> together) {
+record ParentSinks(
+        StagingTable staging,
+        List<Reference> references,
+        boolean selfReferencing,
+        List<OtherSink> others) {
+    static ParentSinks find(StagingWriter sink, StagingTable staging, TablePlan plan)
+            throws SQLException {
+        DatasetUri target = staging.target();
+        TableMetadata metadata = TableMetadata.of(sink.connection(), target);
+        List<Reference> references = new ArrayList<>();
+        boolean self = false;
+        for (Reference it :
+                plan.table().exists()
+                        ? metadata.references(target.table())
+                        : List.<Reference>of()) {
+            Map<String, String> columns = new LinkedHashMap<>();
+            it.columns().forEach((own, other) -> columns.put(plan.schema().after(own), other));
+            if (it.table().equals(target.table()) && metadata.contains(it.schema())) {
+                self = true;
+            } else if (plan.shape().names().containsAll(columns.keySet())) {
+                references.add(new Reference(it.name(), it.schema(), it.table(), columns));
+            }
+        }
+        return new ParentSinks(staging, references, self, sink.others());
+    }
 
     /** Returns the checks of foreign keys, except those whose parent still receives rows. */
-    List<Lookup> lookups(RowConstraints rules) {
+    List<Lookup> lookups(List<String> columns) {
         List<Lookup> lookups = new ArrayList<>();
-        for (Reference key : rules.references()) {
+        for (Reference key : references) {
             Optional<String> staged = parent(key).flatMap(OtherSink::prepared);
             if (staged.isPresent() || parent(key).isEmpty()) {
-                int column = rules.columns().indexOf(key.columns().keySet().iterator().next());
+                int column = columns.indexOf(key.columns().keySet().iterator().next());
                 lookups.add(
                         new Lookup(
                                 orphan(key, staged),
@@ -66,14 +96,14 @@ record ParentSinks(StagingTable staging, List<OtherSink> others, Predicate<Strin
      *
      * @param trial whether a dry run of the move follows, which cannot see staged parents
      */
-    void require(Connection connection, RowConstraints rules, boolean trial) throws SQLException {
-        for (Reference reference : rules.references()) {
+    void require(Connection connection, Predicate<String> together, boolean trial)
+            throws SQLException {
+        for (Reference reference : references) {
             Optional<OtherSink> parent = parent(reference);
             if (parent.isPresent() && (trial || !together.test(parent.get().uri()))) {
                 String broken =
                         orphan(reference, trial ? Optional.empty() : parent.get().prepared());
-                String select = "SELECT 1 FROM " + staging.sql() + " s WHERE " + broken;
-                if (Connections.ask(connection, select).isPresent()) {
+                if (Connections.hasRows(connection, staging.sql() + " s WHERE " + broken)) {
                     throw orphans(reference);
                 }
             }

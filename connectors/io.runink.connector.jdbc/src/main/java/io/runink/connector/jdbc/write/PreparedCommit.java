@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
  * The state that the committer needs.
  *
  * @param staging the table that contains the rows
+ * @param rows the number of staged rows, which versions up to 1.0.0 did not record
  * @param columns the columns that were written; the table may also have other target columns
  * @param key the key that identifies rows or, with a shape, the key of a new table; may be empty
  * @param shape the rest of the {@link TableShape}, or empty if the commit is not counted: the
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
  */
 record PreparedCommit(
         String staging,
+        OptionalLong rows,
         List<String> columns,
         List<String> key,
         List<List<String>> shape,
@@ -33,14 +36,7 @@ record PreparedCommit(
 
     private static final String REQUIRED = "*";
 
-    /** Follows the staging table, except in states of 1.0.0, whose sinks may skip rows. */
-    static final String CHECKED = "checked";
-
-    PreparedCommit(String staging, List<String> columns, List<String> key) {
-        this(staging, columns, key, List.of(), Deletions.NONE);
-    }
-
-    static PreparedCommit of(String staging, TableShape shape, Deletions deletions) {
+    static PreparedCommit of(String staging, long rows, TableShape shape, Deletions deletions) {
         List<String> types = new ArrayList<>();
         List<String> earlier = new ArrayList<>();
         for (TableColumn column : shape.columns()) {
@@ -55,12 +51,17 @@ record PreparedCommit(
                     named.add(it);
                     return it;
                 });
+        List<List<String>> rest =
+                shape.options().counted() ? List.of(types, earlier, named) : List.of();
         return new PreparedCommit(
-                staging, shape.names(), shape.key(), List.of(types, earlier, named), deletions);
+                staging, OptionalLong.of(rows), shape.names(), shape.key(), rest, deletions);
     }
 
     /** Restores the shape, given the sink's options. */
     TableShape shape(TableOptions options) {
+        if (shape.isEmpty()) {
+            return TableShape.named(columns, key, options);
+        }
         List<TableColumn> all = new ArrayList<>();
         List<String> earlier = shape.get(1);
         for (int i = 0; i < columns.size(); i++) {
@@ -78,12 +79,10 @@ record PreparedCommit(
         return new TableShape(all, key, options.renamed(_ -> named.next()));
     }
 
-    /**
-     * Encodes the state in one line, which without a shape is {@code runink_1,checked?id,name?id}.
-     */
+    /** Encodes the state in one line, which without a shape is {@code runink_1,42?id,name?id}. */
     String text() {
-        List<List<String>> parts =
-                new ArrayList<>(List.of(List.of(staging, CHECKED), columns, key));
+        List<String> table = List.of(staging, Long.toString(rows.orElseThrow()));
+        List<List<String>> parts = new ArrayList<>(List.of(table, columns, key));
         if (!shape.isEmpty()) {
             parts.addAll(shape);
             parts.add(
@@ -101,12 +100,19 @@ record PreparedCommit(
         List<List<String>> parts =
                 Arrays.stream(text.split("\\?", -1)).map(StagingNames::decode).toList();
         String staging = parts.getFirst().getFirst();
+        OptionalLong rows =
+                parts.getFirst().stream()
+                        .filter(it -> it.matches("\\d+"))
+                        .mapToLong(Long::parseLong)
+                        .findFirst();
         if (parts.size() == 3) {
-            return new PreparedCommit(staging, parts.get(1), parts.get(2));
+            return new PreparedCommit(
+                    staging, rows, parts.get(1), parts.get(2), List.of(), Deletions.NONE);
         }
         List<String> review = parts.getLast();
         return new PreparedCommit(
                 staging,
+                rows,
                 parts.get(1),
                 parts.get(2),
                 parts.subList(3, 6),

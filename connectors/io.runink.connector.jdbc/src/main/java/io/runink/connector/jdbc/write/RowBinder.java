@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.runink.connector.jdbc.dialect.DialectFeature;
-import io.runink.connector.jdbc.server.Column;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.Encodings;
 import io.runink.connector.jdbc.server.JsonNumbers;
+import io.runink.relational.Column;
 import io.runink.relational.ValueKind;
 import io.runink.spi.contract.ValueText;
 import java.sql.PreparedStatement;
@@ -99,7 +99,7 @@ final class RowBinder {
                 // As text, the year 0 would be 2000.
                 insert.setString(
                         i + 1, value.equals("0") && limits.members().isEmpty() ? "0000" : value);
-            } else if (column.type().form() == ValueKind.TEXT) {
+            } else if (column.form() == ValueKind.TEXT) {
                 insert.setString(i + 1, plain(values, row));
             } else {
                 bind(values, row, column, insert, i + 1);
@@ -132,9 +132,7 @@ final class RowBinder {
 
     private String text(byte[] utf8, Column column) throws UnstorableValueException {
         bytes += utf8.length;
-        if (column.type().form() == ValueKind.PADDED
-                && utf8.length > 0
-                && utf8[utf8.length - 1] == ' ') {
+        if (column.form() == ValueKind.PADDED && utf8.length > 0 && utf8[utf8.length - 1] == ' ') {
             throw new UnstorableValueException("text without a blank at its end");
         }
         requireSome(utf8);
@@ -155,7 +153,7 @@ final class RowBinder {
     private byte[] bytes(byte[] value, Column column) throws UnstorableValueException {
         requireSome(value);
         bytes += value.length;
-        if (column.type().form() == ValueKind.PADDED_BYTES && value.length != column.precision()) {
+        if (column.form() == ValueKind.PADDED_BYTES && value.length != column.precision()) {
             throw new UnstorableValueException(column.precision() + " bytes");
         }
         return value;

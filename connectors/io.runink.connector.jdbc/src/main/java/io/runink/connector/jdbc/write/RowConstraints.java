@@ -4,81 +4,47 @@ import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.dialect.Statements;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ServerFailures;
-import io.runink.connector.jdbc.server.TableMetadata;
-import io.runink.connector.jdbc.server.TableMetadata.Reference;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
 import io.runink.relational.StagingNames;
 import io.runink.relational.ValueKind;
 import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.Expected;
+import io.runink.relational.commit.Load;
 import io.runink.relational.commit.Lookup;
+import io.runink.relational.table.Equality;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
+import io.runink.relational.table.TargetTable.UniqueKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * The target's constraints on single rows. Rows that violate one are rejected with the name of the
  * constraint.
- *
- * @param retained the existing rows that new rows must agree with, for a FROM clause
- * @param columns the columns of the rows, in order
- * @param keys the columns of each unique index by name, except the key that identifies rows
- * @param references the foreign keys to other tables
- * @param selfReferencing whether the table has a foreign key to itself
  */
-record RowConstraints(
-        DatasetUri target,
-        String retained,
-        List<String> columns,
-        Map<String, List<String>> keys,
-        List<Reference> references,
-        boolean selfReferencing) {
+record RowConstraints(DatasetUri target, Load load, List<String> columns) {
 
     private static final String EXACT_KEY =
             "a key that does not differ from an existing key only in case, accents or trailing"
                     + " spaces, which the column's collation ignores";
-
-    /**
-     * Loads the constraints of a table.
-     *
-     * @param known the key that identifies rows, or empty if there is none
-     */
-    static RowConstraints of(
-            Connection connection,
-            TargetTable table,
-            String retained,
-            List<Reference> all,
-            List<String> columns,
-            List<String> known)
-            throws SQLException {
-        DatasetUri target = table.address();
-        Map<String, List<String>> keys = new TreeMap<>(table.keys());
-        keys.values()
-                .removeIf(it ->
-                        !columns.containsAll(it) || new HashSet<>(it).equals(new HashSet<>(known)));
-        TableMetadata metadata = TableMetadata.of(connection, target);
-        List<Reference> references = new ArrayList<>(all);
-        // A self-referencing key may refer to a row of the same run.
-        boolean selfReferencing =
-                references.removeIf(
-                        it -> it.table().equals(target.table()) && metadata.contains(it.schema()));
-        references.removeIf(it -> !columns.containsAll(it.columns().keySet()));
-        return new RowConstraints(target, retained, columns, keys, references, selfReferencing);
-    }
 
     /** Describes what the server expected. Empty if no single row caused the error. */
     Optional<Expected> expected(Connection connection, SQLException e) throws SQLException {
         String name = ServerFailures.constraint(e);
         return switch (ServerFailures.failure(e, target.dialect())) {
             case CHECK -> name.isEmpty() ? Optional.empty() : Optional.of(check(connection, name));
-            case DUPLICATE -> Optional.ofNullable(keys.get(name)).map(it -> taken(name, it));
+            case DUPLICATE ->
+                    load.rowKeys().stream()
+                            .filter(it -> it.name().equals(name))
+                            .map(it -> Expected.unique(columns, it))
+                            .findFirst();
             case NO_PARTITION ->
                     Optional.of(
                             new Expected(
@@ -91,6 +57,20 @@ record RowConstraints(
                         .map(it -> new Expected(column, it));
             }
         };
+    }
+
+    /** Fails if the error means that two rows of the run have the same identity. */
+    void rejectDuplicate(SQLException e) {
+        boolean duplicate = ServerFailures.failure(e, target.dialect()) == FailureKind.DUPLICATE;
+        for (UniqueKey key : load.table().keys()) {
+            if (duplicate
+                    && key.name().equals(ServerFailures.constraint(e))
+                    && !load.rowKeys().contains(key)) {
+                List<String> named = new ArrayList<>(key.columns());
+                load.plan().shape().managed().forEach(it -> named.remove(it.name()));
+                throw target.errors().duplicate(named, StagingChecks.COLLATION);
+            }
+        }
     }
 
     /** Returns whether a single row may have caused the error, so that a search is worthwhile. */
@@ -125,16 +105,16 @@ record RowConstraints(
                 .orElse(0);
     }
 
-    private Expected taken(String name, List<String> key) {
-        return Expected.unique(columns.indexOf(key.getFirst()), name);
-    }
-
-    /** Returns the checks of unique keys against existing rows, given the upsert key, if any. */
-    List<Lookup> lookups(List<String> known) {
+    /** Returns the checks of each batch, except those of foreign keys. */
+    List<Lookup> lookups(MysqlSyntax syntax) {
         List<Lookup> lookups = new ArrayList<>();
-        Conditions sql = new Conditions(target);
-        keys.forEach((name, key) ->
-                lookups.add(new Lookup(sql.taken(retained, key, known), taken(name, key))));
+        for (Equality it : load.options().where()) {
+            Expected inside =
+                    new Expected(columns.indexOf(it.column()), "the value that 'where' specifies");
+            lookups.add(new Lookup("NOT (" + syntax.condition(it, "s") + ")", inside));
+        }
+        lookups.addAll(load.lookups());
+        load.retained().ifPresent(it -> lookups.addAll(collisions(it, load.key())));
         return lookups;
     }
 
@@ -142,11 +122,11 @@ record RowConstraints(
      * Finds rows whose upsert key equals that of an existing row only under the column's collation,
      * such as {@code k7Qa} and {@code k7qA}. Such a row would overwrite a different one.
      */
-    List<Lookup> collisions(TargetTable table, List<String> key) {
+    private List<Lookup> collisions(String retained, List<String> key) {
         String exact = target.dialect().statements().get(Sql.EXACT);
         List<Lookup> lookups = new ArrayList<>();
         for (String column : key) {
-            ValueKind form = table.column(column).orElseThrow().type().form();
+            ValueKind form = load.table().column(column).form();
             if (!exact.isEmpty() && (form == ValueKind.TEXT || form == ValueKind.PADDED)) {
                 String name = target.dialect().name(column);
                 String broken =
@@ -160,5 +140,25 @@ record RowConstraints(
             }
         }
         return lookups;
+    }
+
+    /**
+     * Returns the columns in which NULL rejects a row. NULL matches no key, and MySQL replaces it
+     * in a NOT NULL column with the time or with the staging table's next AUTO_INCREMENT value.
+     * That value is harmless only if the target keeps no other rows.
+     */
+    Set<String> required(Connection connection) throws SQLException {
+        Optional<String> retained = load.retained();
+        boolean keepsRows =
+                retained.isPresent() && Connections.hasRows(connection, retained.get() + " t");
+        Set<String> required = new HashSet<>(load.key());
+        load.options().at().ifPresent(required::add);
+        TargetTable table = load.table();
+        for (String it : columns) {
+            if (table.has(it, Trait.AUTO_INCREMENT) ? keepsRows : table.has(it, Trait.NOT_NULL)) {
+                required.add(it);
+            }
+        }
+        return required;
     }
 }

@@ -1,102 +1,75 @@
 package io.runink.connector.jdbc.write;
 
-import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.dialect.DialectFeature;
+import io.runink.connector.jdbc.server.DatasetUri;
+import io.runink.connector.jdbc.server.TableMetadata;
+import io.runink.connector.jdbc.server.Transactions;
 import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
-import io.runink.relational.table.TableOptions;
+import io.runink.relational.SqlError;
+import io.runink.relational.commit.Load;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
+import io.runink.relational.table.TargetTable.UniqueKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/**
- * Checks the staged rows as a whole against the target and its existing rows. The move must not
- * fail later, because by then the run is already committed.
- */
-record StagingChecks(StagingTable staging, TargetTable table, RowConstraints rules) {
+/** Checks the target before the first row, and the staged rows as a whole. */
+record StagingChecks(Connection connection, StagingTable staging) {
+    static final String COLLATION = "; a collation may ignore case, accents and trailing spaces";
 
-    /**
-     * Fails if the user may not move the rows, or the table rejects the statements. If the staging
-     * table could not validate the rows, they are moved and then rolled back.
-     *
-     * @param trial whether to move the rows as a dry run
-     */
-    void statements(Connection connection, Mode mode, List<String> key, boolean trial)
-            throws SQLException {
-        Sequences.of(connection, staging, rules.columns()).require(connection);
-        staging.allowNumbers(connection, rules.columns());
-        for (String statement :
-                staging.move(mode, rules.columns(), key, trial ? "1 = 1" : "1 = 0")) {
-            Connections.run(connection, statement);
+    /** Rejects an existing table that a commit could not change as a whole. */
+    void target(Mode mode) throws SQLException {
+        DatasetUri target = staging.target();
+        if (!Transactions.transactional(connection, target)) {
+            throw SqlError.TYPE_UNFIT.at(
+                    target,
+                    "%s is not a transactional table, so a run could be partially committed",
+                    "change its engine: ALTER TABLE " + target.sql() + " ENGINE = InnoDB");
         }
-        connection.rollback();
-    }
-
-    /** Fails if the user may not change a table whose columns may not exist yet. */
-    void privileges(Connection connection, TableSchema schema) throws SQLException {
-        Sequences.of(connection, staging, rules.columns()).require(connection);
-        // Privileges on a table that does not exist yet are those on the database.
-        TargetTable target = schema.table() == null ? table.at(staging.address()) : schema.table();
-        String name = target.address().sql();
-        String column =
-                table.address()
-                        .dialect()
-                        .name(
-                                target.facts().entrySet().stream()
-                                        .filter(it -> !it.getValue().computed())
-                                        .findFirst()
-                                        .orElseThrow()
-                                        .getKey());
-        TableOptions options = schema.shape().options();
-        if (options.keyed()) {
-            Connections.run(
-                    connection, "UPDATE %1$s SET %2$s = %2$s WHERE 1 = 0".formatted(name, column));
-        }
-        if (options.mode() == Mode.REPLACE
-                || (options.mode() == Mode.MERGE && options.deleted().isEmpty())) {
-            Connections.run(connection, "DELETE FROM " + name + " WHERE 1 = 0");
-        }
-        connection.rollback();
-    }
-
-    /** Fails if a row's key already exists, unless the mode replaces the existing row. */
-    void keys(Connection connection, TableOptions options, List<String> known) throws SQLException {
-        List<String> unique = known.isEmpty() ? table.primary() : known;
-        Dialect dialect = table.address().dialect();
-        // Other staging tables have the unique index, which has rejected duplicates already.
-        if (dialect.has(DialectFeature.BARE_COPIES)
-                && !unique.isEmpty()
-                && rules.columns().containsAll(unique)
-                && any(
-                        connection,
-                        staging.sql()
-                                + " GROUP BY "
-                                + dialect.names(unique)
-                                + " HAVING COUNT(*) > 1")) {
-            throw table.duplicate(unique);
-        }
-        boolean partition = !options.where().isEmpty();
-        if (options.mode() != Mode.APPEND && !partition) {
-            return;
-        }
-        String from = staging.sql() + " s JOIN " + rules.retained() + " t ON ";
-        for (List<String> key : table.keys().values()) {
-            // Other keys were checked per batch.
-            if (rules.columns().containsAll(key)
-                    && !rules.keys().containsValue(key)
-                    && any(connection, from + staging.match(key))) {
-                throw table.address()
-                        .errors()
-                        .keyExists(
-                                key,
-                                partition
-                                        ? "remove the row from its other partition first"
-                                        : "use mode=\"upsert\" with this key");
+        if (mode == Mode.REPLACE) {
+            // The referring rows would vanish, or the commit would fail.
+            List<String> others = TableMetadata.of(connection, target).referring(target.table());
+            if (!others.isEmpty()) {
+                throw target.errors().referenced(others.getFirst());
             }
         }
     }
 
-    private static boolean any(Connection connection, String from) throws SQLException {
-        return Connections.ask(connection, "SELECT 1 FROM " + from).isPresent();
+    /** Fails if the user may not move the rows. The caller rolls back a {@code trial} move. */
+    void statements(Load load, boolean trial) throws SQLException {
+        String condition = trial ? "1 = 1" : "1 = 0";
+        staging.allowNumbers(connection, load.columns());
+        if (load.options().mode() == Mode.REPLACE) {
+            Connections.run(connection, load.modes(false).deleteReplaced() + " WHERE " + condition);
+        }
+        staging.insert(load.modes(false), 0, condition).run(connection);
+    }
+
+    /** Fails if the user may not change a table whose columns may not exist yet. */
+    void privileges(Load load) throws SQLException {
+        // Privileges on a table that does not exist yet are those on the database.
+        boolean exists = load.plan().table().exists();
+        TargetTable table = exists ? load.plan().table() : load.table();
+        String name = exists ? staging.target().sql() : staging.sql();
+        if (load.options().keyed()) {
+            List<String> writable =
+                    table.names().stream().filter(it -> !table.has(it, Trait.COMPUTED)).toList();
+            String set = "%1$s = %1$s".formatted(staging.target().name(writable.getFirst()));
+            Connections.run(connection, "UPDATE " + name + " SET " + set + " WHERE 1 = 0");
+        }
+        if (load.options().mode() == Mode.REPLACE || load.options().deletesMissing()) {
+            Connections.run(connection, "DELETE FROM " + name + " WHERE 1 = 0");
+        }
+    }
+
+    /** Finds duplicate keys, for a staging table that lacks the unique indexes. */
+    void distinct(Load load) throws SQLException {
+        for (UniqueKey key : load.runKeys()) {
+            String groups = staging.sql() + " GROUP BY " + staging.target().names(key.columns());
+            if (Connections.hasRows(connection, groups + " HAVING COUNT(*) > 1")) {
+                throw staging.target().errors().duplicate(key.columns(), COLLATION);
+            }
+        }
     }
 }

@@ -4,13 +4,17 @@ import io.runink.api.run.RunReport.Changes;
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.server.ConnectionFactory;
 import io.runink.connector.jdbc.server.DatasetUri;
-import io.runink.relational.Login;
-import io.runink.relational.commit.StagingCommitter;
-import io.runink.spi.connector.SinkCommitter;
+import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.relational.StagingNames;
+import io.runink.relational.commit.SinkDialect;
+import io.runink.relational.commit.StagingWriter;
+import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TableOptions.SchemaPolicy;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
-import io.runink.spi.group.SinkGroup;
 import io.runink.spi.group.SinkGroup.Member;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,12 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
  * Commits the sinks of a MySQL or MariaDB server in one transaction, which may span databases. If
  * they have different logins, or two write the same table, each is committed separately, in order.
  */
-public final class StagingGroup implements SinkGroup {
+public final class StagingGroup implements SinkDialect {
+    /** The longest name that all databases accept. */
+    private static final int NAME_MAX = 64;
 
     private final Dialect dialect;
     private final Map<String, SinkContext> writers = new ConcurrentHashMap<>();
@@ -35,19 +42,35 @@ public final class StagingGroup implements SinkGroup {
     @Override
     public TwoPhaseWriter writer(SinkContext context) {
         writers.put(context.run(), context);
-        return new StagingWriter(
-                context,
-                dialect,
-                uri -> {
-                    List<SinkContext> same =
-                            writers.values().stream()
-                                    .filter(it -> server(it).equals(server(context)))
-                                    .toList();
-                    return together(same) && same.stream().anyMatch(it -> it.uri().equals(uri));
-                });
+        return new StagingWriter(context, this);
     }
 
-    private ConnectionFactory login(SinkContext context) {
+    @Override
+    public Loader begin(StagingWriter sink, Schema rows) throws SQLException {
+        SinkContext context = sink.context();
+        return new InsertLoader(sink, rows, staging(context), uri -> sharesCommit(context, uri));
+    }
+
+    private boolean sharesCommit(SinkContext context, String uri) {
+        List<SinkContext> same =
+                writers.values().stream().filter(it -> server(it).equals(server(context))).toList();
+        return same.stream().anyMatch(it -> it.uri().equals(uri)) && together(same);
+    }
+
+    @Override
+    public StagingTable staging(SinkContext context) {
+        return new StagingTable(
+                login(context).address(), StagingNames.table(context.run(), NAME_MAX));
+    }
+
+    @Override
+    public Connection connect(SinkContext context) {
+        SchemaPolicy schema = TableOptions.of(context, JdbcError.OPTION).schema();
+        return login(context).open(schema != SchemaPolicy.CHECK);
+    }
+
+    @Override
+    public ConnectionFactory login(SinkContext context) {
         return new ConnectionFactory(
                 DatasetUri.parse(context.uri(), dialect), context.options(), context.secrets());
     }
@@ -81,18 +104,6 @@ public final class StagingGroup implements SinkGroup {
     private Map<String, Changes> commit(List<Member> members, long token) {
         return login(members.getFirst().context())
                 .call(it -> new CommitTransaction(it, tables(members)).commit(token));
-    }
-
-    /** Returns the committer of a single sink. */
-    public SinkCommitter committer(SinkContext context) {
-        ConnectionFactory login = login(context);
-        StagingTable staging = StagingTable.of(login.address(), context.run());
-        Login.Action drop =
-                connection -> {
-                    staging.hold(connection);
-                    staging.drop(connection);
-                };
-        return new StagingCommitter(context, this, () -> login.run(drop));
     }
 
     /** Checks the shared transactions. The writer of any other sink has checked its own. */

@@ -10,29 +10,27 @@ import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.StagingNames;
 import io.runink.relational.commit.Conditions;
+import io.runink.relational.commit.Staging;
+import io.runink.relational.table.CheckedWrite;
+import io.runink.relational.table.ModeStatements;
+import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The table that stores the rows of a run until its commit. It is in the target's schema and has
- * the same types and checks, so invalid rows are rejected immediately.
- */
-record StagingTable(DatasetUri target, String name) {
+/** The statements on a staging table. */
+record StagingTable(DatasetUri target, String name) implements Staging {
 
-    /** The longest name that all databases accept. */
-    private static final int NAME_MAX = 64;
-
-    /** Returns the staging table of a run, which may be left over from a crash. */
-    static StagingTable of(DatasetUri target, String run) {
-        return new StagingTable(target, StagingNames.table(run, NAME_MAX));
-    }
-
-    /** Returns the table for the keys of the run's rejected rows. */
-    StagingTable kept() {
+    @Override
+    public StagingTable kept() {
         return new StagingTable(target, StagingNames.PREFIX + StagingNames.digest(name + " kept"));
     }
 
@@ -40,23 +38,29 @@ record StagingTable(DatasetUri target, String name) {
         return target.beside(name);
     }
 
-    String sql() {
-        return address().sql();
+    /** Drops the table, and recreates it as the target will be after the commit. */
+    void create(Connection connection, TablePlan plan) throws SQLException {
+        drop(connection);
+        if (plan.table().exists()) {
+            Map<String, String> values = Map.of("columns", target.names(plan.shape().names()));
+            Connections.run(connection, fill(Sql.LIKE, values));
+        }
+        new TableDefinition(address(), plan.shape()).apply(connection, plan);
+        if (plan.shape().options().mode() == Mode.HISTORY) {
+            // With the same start in all rows, the table's key admits one row for each key.
+            Connections.run(
+                    connection,
+                    "ALTER TABLE %s ALTER %s SET DEFAULT '2000-01-01 00:00:00'"
+                            .formatted(sql(), TableOptions.VALID_FROM));
+        }
     }
 
-    /** Drops and recreates the table with the given columns of the target. */
-    void create(Connection connection, List<String> columns) throws SQLException {
-        drop(connection);
-        Connections.run(
-                connection,
-                Statements.fill(
-                        target.dialect().statements().get(Sql.LIKE),
-                        "staging",
-                        sql(),
-                        "target",
-                        target.sql(),
-                        "columns",
-                        target.dialect().names(columns)));
+    /** Returns a statement of the dialect for this table and its target. */
+    private String fill(Sql purpose, Map<String, String> values) {
+        List<String> all = new ArrayList<>(List.of("staging", sql(), "target", target.sql()));
+        values.forEach((placeholder, value) -> all.addAll(List.of(placeholder, value)));
+        return Statements.fill(
+                target.dialect().statements().get(purpose), all.toArray(String[]::new));
     }
 
     /** Adds an indexed row number column. */
@@ -75,12 +79,19 @@ record StagingTable(DatasetUri target, String name) {
                         + ")");
     }
 
-    boolean exists(Connection connection) throws SQLException {
+    @Override
+    public boolean exists(Connection connection) throws SQLException {
         return TableMetadata.exists(connection, address());
     }
 
-    /** Drops the table, and that of its kept keys. */
-    void drop(Connection connection) throws SQLException {
+    @Override
+    public void abort(Connection connection) throws SQLException {
+        hold(connection);
+        drop(connection);
+    }
+
+    @Override
+    public void drop(Connection connection) throws SQLException {
         for (StagingTable it : List.of(kept(), this)) {
             if (it.exists(connection)) {
                 Connections.run(connection, "DROP TABLE " + it.sql());
@@ -94,10 +105,12 @@ record StagingTable(DatasetUri target, String name) {
      */
     void hold(Connection connection) throws SQLException {
         String hold = target.dialect().statements().get(Sql.HOLD);
-        String name = StagingNames.PREFIX + StagingNames.digest(target.database() + "/" + sql());
+        String name =
+                StagingNames.PREFIX
+                        + StagingNames.digest(target.database() + "/" + address().sql());
         if (!hold.isEmpty()
                 && !Connections.ask(connection, Statements.fill(hold, "name", name))
-                        .equals(java.util.Optional.of("1"))) {
+                        .equals(Optional.of("1"))) {
             throw JdbcError.LOCKED.exception(
                     "the staging table of "
                             + target.place()
@@ -108,80 +121,38 @@ record StagingTable(DatasetUri target, String name) {
 
     /** Allows explicit values in the target's identity columns until the connection closes. */
     void allowNumbers(Connection connection, List<String> columns) throws SQLException {
-        String allow = target.dialect().statements().get(Sql.NUMBERED);
-        if (allow.isEmpty()) {
-            return;
-        }
-        boolean counted =
-                TableMetadata.of(connection, target).of(target.table()).entrySet().stream()
-                        .anyMatch(it -> it.getValue().counted() && columns.contains(it.getKey()));
-        if (counted) {
-            Connections.run(connection, Statements.fill(allow, "target", target.sql()));
+        String allow = fill(Sql.NUMBERED, Map.of());
+        if (!allow.isEmpty()) {
+            TargetTable table = TableMetadata.target(connection, target);
+            if (columns.stream().anyMatch(it -> table.has(it, Trait.AUTO_INCREMENT))) {
+                Connections.run(connection, allow);
+            }
         }
     }
 
-    /**
-     * Returns the statements that move the rows to the target.
-     *
-     * @param key the upsert key, or empty in other modes
-     * @param condition the condition that selects the rows to move
-     */
-    List<String> move(Mode mode, List<String> columns, List<String> key, String condition) {
-        Dialect dialect = target.dialect();
-        List<String> statements = new ArrayList<>();
-        if (mode == Mode.REPLACE) {
-            // TRUNCATE would commit immediately.
-            statements.add("DELETE FROM " + target.sql() + " WHERE " + condition);
+    /** Appends the rows that meet a condition or, with a key, upserts them. */
+    CheckedWrite insert(ModeStatements modes, long rows, String condition) {
+        List<String> key = modes.key();
+        Conditions sql = new Conditions(target);
+        String from = " FROM " + sql() + " s WHERE " + condition;
+        from += key.isEmpty() ? "" : " AND " + sql.absent(target.sql(), key, key);
+        String select = "SELECT " + pairs("s.%s", modes.columns()) + from;
+        String insert = modes.sql().insert(target.sql(), target.names(modes.columns()), select);
+        if (modes.values().isEmpty()) {
+            return CheckedWrite.of(insert, rows, "SELECT count(*)" + from);
         }
-        String insert =
-                "INSERT INTO "
-                        + target.sql()
-                        + " ("
-                        + dialect.names(columns)
-                        + ") SELECT "
-                        + pairs("s.%s", columns, ", ")
-                        + " FROM "
-                        + sql()
-                        + " s WHERE "
-                        + condition;
-        if (mode != Mode.UPSERT) {
-            statements.add(insert);
-            return statements;
-        }
-        String match = match(key);
-        List<String> others = columns.stream().filter(it -> !key.contains(it)).toList();
-        if (!others.isEmpty()) {
-            statements.add(
-                    Statements.fill(
-                            dialect.statements().get(Sql.UPDATE),
-                            "target",
-                            target.sql(),
-                            "staging",
-                            sql(),
-                            "match",
-                            match,
-                            "condition",
-                            condition,
-                            "assignments",
-                            pairs("t.%1$s = s.%1$s", others, ", ")));
-        }
-        statements.add(insert + " AND " + isNew(key));
-        return statements;
+        String set = pairs("t.%1$s = s.%1$s", modes.values());
+        Map<String, String> update =
+                Map.of("match", sql.equal(key, key), "condition", condition, "assignments", set);
+        // Not all types can be compared, so the row counts are the only evidence.
+        return new CheckedWrite(
+                key.isEmpty() ? List.of(insert) : List.of(fill(Sql.UPDATE, update), insert),
+                (_, counts) -> rows - counts.stream().mapToLong(it -> it).sum());
     }
 
-    /** Returns the condition that target row {@code t} has the key of staged row {@code s}. */
-    String match(List<String> key) {
-        return new Conditions(target).equal(key, key);
-    }
-
-    /** Returns the condition that the target lacks the key of staged row {@code s}. */
-    String isNew(List<String> key) {
-        return new Conditions(target).absent(target.sql(), key, key);
-    }
-
-    private String pairs(String form, Collection<String> columns, String parted) {
+    private String pairs(String form, Collection<String> columns) {
         return columns.stream()
                 .map(it -> form.formatted(target.dialect().name(it)))
-                .collect(Collectors.joining(parted));
+                .collect(Collectors.joining(", "));
     }
 }

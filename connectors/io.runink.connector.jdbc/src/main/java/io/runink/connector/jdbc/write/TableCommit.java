@@ -1,50 +1,46 @@
 package io.runink.connector.jdbc.write;
 
-import io.runink.api.run.RunReport.Changes;
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.relational.CommitLog;
-import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
+import io.runink.relational.SqlError;
+import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.StagedTable;
-import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TableOptions.SchemaPolicy;
+import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TargetTable;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
 
 /** The catalog queries and statements with which one sink is committed. */
 final class TableCommit extends StagedTable {
 
-    private final SinkContext context;
     private final DatasetUri address;
     private final PreparedCommit prepared;
     private final StagingTable staging;
     private final TableOptions options;
-    private final boolean checked;
-    private @Nullable TableSchema schema;
+    private TablePlan plan;
     private String now = "NULL";
     private boolean referenced;
 
     TableCommit(SinkContext context, Dialect dialect, String text) {
-        this.context = context;
+        PreparedCommit prepared = PreparedCommit.parse(text);
+        super(context, prepared.deletions());
+        this.prepared = prepared;
         this.address = DatasetUri.parse(context.uri(), dialect);
-        this.prepared = PreparedCommit.parse(text);
-        this.checked = text.startsWith(prepared.staging() + "," + PreparedCommit.CHECKED);
         this.staging = new StagingTable(address, prepared.staging());
         this.options = TableOptions.of(context, JdbcError.OPTION);
-    }
-
-    @Override
-    public SinkContext context() {
-        return context;
+        this.plan = new TablePlan(TargetTable.undefined(address, true), prepared.shape(options));
     }
 
     @Override
@@ -52,7 +48,8 @@ final class TableCommit extends StagedTable {
         return address;
     }
 
-    StagingTable staging() {
+    @Override
+    public StagingTable staging() {
         return staging;
     }
 
@@ -62,7 +59,7 @@ final class TableCommit extends StagedTable {
 
     @Override
     protected CommitLog openLog(Connection connection) throws SQLException {
-        CommitLog log = CommitLogs.open(connection, address, context.issuer());
+        CommitLog log = CommitLogs.open(connection, address, context().issuer());
         if (counted()) {
             // Unlike a row lock, this one outlasts the schema changes.
             new StagingTable(address, address.table()).hold(connection);
@@ -71,20 +68,24 @@ final class TableCommit extends StagedTable {
     }
 
     @Override
+    protected OptionalLong preparedRows(Connection connection) {
+        return prepared.rows();
+    }
+
+    @Override
     protected void inspect(Connection connection) throws SQLException {
-        if (!staging.exists(connection)) {
-            throw address.errors().stagingMissing(staging.sql());
-        }
         if (counted()) {
-            schema = TableSchema.of(connection, address, prepared.shape(options));
+            TargetTable table = TableMetadata.target(connection, address);
+            if (!table.exists() && options.schema() == SchemaPolicy.CHECK) {
+                throw SqlError.TABLE_MISSING.at(address, "%s no longer exists", "create it again");
+            }
+            plan = TableSchema.compare(connection, address, new TablePlan(table, plan.shape()));
         }
     }
 
     @Override
     protected void alter(Connection connection) throws SQLException {
-        if (schema != null && schema.changes()) {
-            schema.apply(connection);
-        }
+        new TableDefinition(address, plan.shape()).apply(connection, plan);
     }
 
     /** Sets the time of the commit, and whether a foreign key refers to the table. */
@@ -97,66 +98,28 @@ final class TableCommit extends StagedTable {
     protected void plan(Connection connection) throws SQLException {
         staging.allowNumbers(connection, prepared.columns());
         Sequences.of(connection, staging, prepared.columns()).advance(connection);
-        long rows = Connections.count(connection, "SELECT count(*) FROM " + staging.sql());
+        ModeStatements modes = statements();
         if (options.followsDeletes()) {
-            Phase removal = referenced ? Phase.DELETE : Phase.CLEAR;
-            planMerge(connection, statements(), rows, prepared.deletions(), removal);
-            return;
+            planMerge(connection, modes, referenced);
+        } else {
+            planInsert(connection, modes, rows -> staging.insert(modes, rows, "1 = 1"));
         }
-        List<String> move =
-                staging.move(options.mode(), prepared.columns(), prepared.key(), "1 = 1");
-        CheckedWrite clear = CheckedWrite.NONE;
-        long replaced = 0;
-        if (options.mode() == Mode.REPLACE) {
-            String from = "FROM " + address.sql() + " t WHERE " + removed().orElseThrow();
-            String all = move.removeFirst();
-            replaced = Connections.count(connection, "SELECT count(*) " + from);
-            String delete = options.where().isEmpty() ? all : "DELETE t " + from;
-            clear = CheckedWrite.of(delete, replaced, "SELECT count(*) " + from);
-        }
-        // Not all types can be compared, so without a key only the size of the table is evidence.
-        String absent =
-                options.keyed()
-                        ? "SELECT count(*) FROM "
-                                + staging.sql()
-                                + " s WHERE "
-                                + staging.isNew(prepared.key())
-                        : "SELECT " + rows + " - count(*) FROM " + address.sql();
-        long inserted = options.keyed() ? Connections.count(connection, absent) : rows;
-        List<Long> counts =
-                move.size() > 1 ? List.of(rows - inserted, inserted) : List.of(inserted);
-        expect(
-                clear,
-                new CheckedWrite(move, counts::equals, absent),
-                Optional.of(new Changes(inserted, rows - inserted, 0, replaced))
-                        .filter(_ -> counted()));
-    }
-
-    @Override
-    protected void dropStaging(Connection connection) throws SQLException {
-        staging.drop(connection);
     }
 
     @Override
     protected boolean maySkip(Connection connection) throws SQLException {
-        return !checked || super.maySkip(connection);
-    }
-
-    private boolean deletesMissing() {
-        return options.followsDeletes() && prepared.deletions().coverage() != Coverage.PARTIAL;
-    }
-
-    private TableSchema schema() {
-        return Objects.requireNonNull(schema, "the table was not inspected");
+        // The sinks of 1.0.0 and earlier could not allow skipped rows.
+        return prepared.rows().isEmpty() || super.maySkip(connection);
     }
 
     private ModeStatements statements() {
-        return schema().statements(staging, prepared.deletions().kept(), now);
+        return staging.modes(
+                new MysqlSyntax(plan, now), rows(), plan.shape(), prepared.deletions().kept());
     }
 
     /** Returns the names that columns of the table have after the commit. */
     List<String> renamed(List<String> columns) {
-        return schema == null ? columns : columns.stream().map(schema().plan()::after).toList();
+        return columns.stream().map(plan.schema()::after).toList();
     }
 
     boolean writes(List<String> columns) {
@@ -176,31 +139,34 @@ final class TableCommit extends StagedTable {
     /** Returns the condition that the commit deletes the row {@code t}, if it deletes any. */
     private Optional<String> removed() {
         if (options.mode() == Mode.REPLACE) {
-            return Optional.of(counted() ? schema().partition() : "1 = 1");
+            return Optional.of(statements().sql().partition());
         }
-        return deletesMissing() && options.mode() == Mode.MERGE && options.deleted().isEmpty()
+        return options.deletesMissing() && prepared.deletions().coverage() != Coverage.PARTIAL
                 ? Optional.of(statements().missing())
                 : Optional.empty();
     }
 
     /** Returns the rows that a merge deletes, for a FROM clause. */
-    Optional<String> missingRows() {
-        return removed()
-                .filter(_ -> options.mode() == Mode.MERGE)
-                .map(it -> "(SELECT * FROM %s t WHERE %s)".formatted(rows(), it));
+    Optional<String> missingRows(List<String> columns) {
+        return removed().filter(_ -> options.mode() == Mode.MERGE).map(it -> select(columns, it));
     }
 
     /** Returns the table's rows before the commit, for a FROM clause. */
     String rows() {
-        return schema == null ? address.qualified() : schema.rows(staging);
+        return new MysqlSyntax(plan, now).rows(staging);
     }
 
     /** Returns the rows that the commit neither deletes nor overwrites in these columns. */
     String survivors(List<String> columns) {
+        String same = new Conditions(address).equal(prepared.key(), prepared.key());
         String staged =
-                " AND NOT EXISTS (SELECT 1 FROM %s s WHERE %s)"
-                        .formatted(staging.address().qualified(), staging.match(prepared.key()));
-        return "(SELECT * FROM %s t WHERE NOT (%s)%s)"
-                .formatted(rows(), removed().orElse("1 = 0"), overwrites(columns) ? staged : "");
+                " AND NOT EXISTS (SELECT 1 FROM %s s WHERE %s)".formatted(staging.sql(), same);
+        String retained = "NOT (" + removed().orElse("1 = 0") + ")";
+        return select(columns, retained + (overwrites(columns) ? staged : ""));
+    }
+
+    private String select(List<String> columns, String condition) {
+        return "(SELECT %s FROM %s t WHERE %s)"
+                .formatted(address.names(columns), rows(), condition);
     }
 }

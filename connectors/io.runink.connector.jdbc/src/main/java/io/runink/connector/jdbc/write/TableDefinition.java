@@ -11,6 +11,7 @@ import io.runink.relational.table.SchemaPlan.Relax;
 import io.runink.relational.table.SchemaPlan.Rename;
 import io.runink.relational.table.SchemaPlan.Retype;
 import io.runink.relational.table.TableColumn;
+import io.runink.relational.table.TablePlan;
 import io.runink.relational.table.TableShape;
 import io.runink.spi.contract.TypedColumns;
 import java.sql.Connection;
@@ -56,8 +57,16 @@ record TableDefinition(DatasetUri table, TableShape shape) {
     /** Matches a string or a name. */
     private static final Pattern QUOTED = Pattern.compile("'(?:[^'\\\\]|\\\\.)*+'|`(?:[^`]|``)++`");
 
-    /** Returns the statement that creates the table. */
-    String create(Connection connection) throws SQLException {
+    /** Creates or changes the table. If this is interrupted, a new plan contains the rest. */
+    void apply(Connection connection, TablePlan plan) throws SQLException {
+        if (!plan.table().exists()) {
+            Connections.run(connection, create(connection));
+        } else if (plan.alters()) {
+            alter(connection, plan.schema().changes());
+        }
+    }
+
+    private String create(Connection connection) throws SQLException {
         String collation = Connections.ask(connection, COLLATION).orElseThrow();
         List<String> parts = new ArrayList<>();
         for (TableColumn column : shape.all()) {
@@ -95,12 +104,12 @@ record TableDefinition(DatasetUri table, TableShape shape) {
     }
 
     private String type(TableColumn column) {
-        return ColumnCompatibility.sqlType(
-                TypedColumns.field(column.name(), column.type()), table.dialect(), false);
+        return new ColumnCompatibility(table.dialect())
+                .sqlType(TypedColumns.field(column.name(), column.type()), false);
     }
 
     /** Applies changes. Renames come first, because they rewrite the checks of a column. */
-    void alter(Connection connection, List<Change> changes) throws SQLException {
+    private void alter(Connection connection, List<Change> changes) throws SQLException {
         // Some modes make SHOW CREATE TABLE omit attributes, or make its escapes unreadable. A
         // pending lock blocks readers, so wait only briefly.
         Connections.run(

@@ -2,10 +2,10 @@ package io.runink.connector.postgres.erase;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
-import io.runink.connector.postgres.server.Column;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
+import io.runink.relational.Column;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.erasure.KeyValue;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package io.runink.connector.postgres.erase;
 
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.Sql;
@@ -42,7 +42,7 @@ public final class PersonRows implements MatchingRows {
     public PersonRows(SinkContext context, List<KeyValue> values) {
         this.table = DatasetUri.parse(context.uri());
         this.values = values;
-        this.connection = new ConnectionFactory(table, context.options(), context.secrets()).open();
+        this.connection = ConnectionFactory.of(context).open();
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class PersonRows implements MatchingRows {
 
     private KeyCondition condition() throws SQLException {
         Connections.run(connection, ALL_ROWS);
-        return KeyCondition.of(table, Column.ofTable(connection, table.sql()), values);
+        return KeyCondition.of(table, Columns.ofTable(connection, table.sql()), values);
     }
 
     @Override

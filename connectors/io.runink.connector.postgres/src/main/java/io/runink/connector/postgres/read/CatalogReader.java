@@ -1,10 +1,11 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresConfiguration;
 import io.runink.connector.postgres.server.Transactions;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.Login;
 import io.runink.relational.SourceOptions;
@@ -75,7 +76,7 @@ public final class CatalogReader {
     private static List<Map<String, String>> columns(
             Connection connection, DatasetUri address, boolean probe) throws SQLException {
         Relation relation = Relation.find(connection, address);
-        List<Column> columns = new ArrayList<>(Column.ofTable(connection, relation.sql()));
+        List<Column> columns = new ArrayList<>(Columns.ofTable(connection, relation.sql()));
         List<Map<String, String>> rows =
                 Connections.list(
                         connection, CatalogSql.COLUMNS, CatalogReader::byLabel, relation.sql());
@@ -103,7 +104,7 @@ public final class CatalogReader {
     private static List<Map<String, String>> columns(Connection connection, String query)
             throws SQLException {
         List<Map<String, String>> rows = new ArrayList<>();
-        for (Column column : Column.ofQuery(connection, query)) {
+        for (Column column : Columns.ofQuery(connection, query)) {
             Map<String, String> row = new LinkedHashMap<>(type(column));
             row.put(Catalogue.NAME, column.name());
             row.put(Catalogue.NATIVE_TYPE, column.type());

@@ -1,6 +1,6 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.connector.postgres.server.Column;
+import io.runink.relational.Column;
 
 /** The way in which a column is selected, so that its text has a format that contracts accept. */
 enum ColumnProjection {

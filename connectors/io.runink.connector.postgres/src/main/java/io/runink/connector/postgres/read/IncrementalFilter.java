@@ -1,10 +1,10 @@
 package io.runink.connector.postgres.read;
 
 import io.runink.api.error.RuninkException;
-import io.runink.connector.postgres.server.Column;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.SourceOptions;
 import io.runink.spi.connector.SourceContext;

@@ -2,6 +2,7 @@ package io.runink.connector.postgres.read;
 
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
+import io.runink.connector.postgres.server.RowSecurity;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.relational.Connections;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package io.runink.connector.postgres.read;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
-import io.runink.connector.postgres.server.Column;
+import io.runink.relational.Column;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import java.util.ArrayList;

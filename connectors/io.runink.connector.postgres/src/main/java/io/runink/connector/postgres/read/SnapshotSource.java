@@ -2,11 +2,13 @@ package io.runink.connector.postgres.read;
 
 import io.runink.api.parameter.BoundValue;
 import io.runink.api.parameter.ParameterSyntax;
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresConfiguration;
+import io.runink.connector.postgres.server.RowSecurity;
 import io.runink.connector.postgres.server.ServerFailures;
 import io.runink.connector.postgres.server.Sql;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.SourceOptions;
 import io.runink.relational.UnreadTables;
@@ -84,7 +86,7 @@ public final class SnapshotSource implements SplitSource {
         if (relation.hidesRows(connection)) {
             RowSecurity.report(context);
         }
-        List<Column> columns = Column.ofTable(connection, relation.sql());
+        List<Column> columns = Columns.ofTable(connection, relation.sql());
         IntFunction<String> reference = it -> Sql.name(columns.get(it).name());
         return new Plan(
                 Selection.of(context, columns, reference),
@@ -113,7 +115,7 @@ public final class SnapshotSource implements SplitSource {
                                 "CAST(current_setting('%s') AS %s)"
                                         .formatted(setting(it), it.sqlType()));
         String nested = NestedQuery.of(bound, context.uri());
-        List<Column> columns = Column.ofQuery(connection, nested);
+        List<Column> columns = Columns.ofQuery(connection, nested);
         String names =
                 IntStream.range(0, columns.size())
                         .mapToObj(it -> "c" + it)

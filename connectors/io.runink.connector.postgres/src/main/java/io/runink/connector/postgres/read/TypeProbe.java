@@ -1,7 +1,7 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.connector.postgres.server.Column;
 import io.runink.connector.postgres.server.Sql;
+import io.runink.relational.Column;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

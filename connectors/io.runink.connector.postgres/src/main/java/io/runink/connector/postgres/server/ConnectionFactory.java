@@ -4,6 +4,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.relational.Connections;
 import io.runink.relational.Login;
 import io.runink.relational.LoginErrors;
+import io.runink.spi.connector.SinkContext;
 import io.runink.spi.secret.Secrets;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -37,6 +38,10 @@ public record ConnectionFactory(
 
     private static final String SECONDS_TO_CONNECT = "10";
     private static final String SECONDS_TO_LOG_IN = "30";
+
+    public static ConnectionFactory of(SinkContext sink) {
+        return new ConnectionFactory(DatasetUri.parse(sink.uri()), sink.options(), sink.secrets());
+    }
 
     /** Opens a connection. Statements must run in a transaction begun by {@link Transactions}. */
     @Override

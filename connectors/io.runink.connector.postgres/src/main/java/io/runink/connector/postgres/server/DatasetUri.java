@@ -7,7 +7,6 @@ import io.runink.relational.SqlError;
 import io.runink.relational.TableUri;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.List;
 
 /**
  * A URI of the form {@code postgres://host:port/DATABASE/SCHEMA.TABLE}. Names are spelled as the
@@ -44,21 +43,23 @@ public record DatasetUri(RemoteUri server, String database, String schema, Strin
     }
 
     @Override
-    public String names(Collection<String> columns) {
-        return Sql.names(columns);
+    public String name(String column) {
+        return Sql.name(column);
     }
 
     @Override
     public ErrorCode code(SqlError error) {
-        return PostgresError.valueOf(error.name());
+        return error == SqlError.HISTORY_KEY
+                ? PostgresError.KEY_UNFIT
+                : PostgresError.valueOf(error.name());
     }
 
     @Override
-    public RuninkException failure(SQLException e) {
-        return ServerFailures.of(e, this, List.of());
+    public RuninkException failure(SQLException e, Collection<String> columns) {
+        return ServerFailures.of(e, this, columns);
     }
 
-    /** Returns the URI of another table in the same schema. */
+    @Override
     public DatasetUri beside(String other) {
         return new DatasetUri(server, database, schema, other);
     }

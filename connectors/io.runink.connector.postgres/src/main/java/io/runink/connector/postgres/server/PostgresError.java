@@ -58,7 +58,7 @@ public enum PostgresError implements ErrorCode {
     REPLAY_UNKNOWN("RNK-POSTGRES-025", ErrorType.EXTERNAL),
     /** The table needs a change that the sink may not make. */
     SCHEMA_CONFLICT("RNK-POSTGRES-026", ErrorType.USER),
-    /** A warning: row-level security may hide rows of a source. */
+    /** A warning: row-level security may hide rows of a source or target. */
     ROW_SECURITY("RNK-POSTGRES-027", ErrorType.USER),
     /** The server did not change some of the rows that a commit had to change. */
     ROWS_SKIPPED("RNK-POSTGRES-028", ErrorType.USER),

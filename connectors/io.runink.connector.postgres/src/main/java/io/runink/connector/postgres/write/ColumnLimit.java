@@ -2,7 +2,7 @@ package io.runink.connector.postgres.write;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.runink.connector.postgres.server.Column;
+import io.runink.relational.Column;
 import java.math.BigDecimal;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
@@ -23,10 +23,7 @@ record ColumnLimit(
 
     private static final byte[] NUL_ESCAPE = {'u', '0', '0', '0', '0'};
 
-    static ColumnLimit of(Field field, @Nullable Column column) {
-        if (column == null) {
-            return NONE;
-        }
+    static ColumnLimit of(Field field, Column column) {
         ArrowType type = field.getType();
         int bits = type instanceof ArrowType.Int it ? it.getBitWidth() : Long.SIZE;
         return switch (column.type()) {

@@ -27,7 +27,7 @@ final class CommitLogs {
         if (view.exists(connection)) {
             return view;
         }
-        if (!TargetTable.exists(connection, target.beside(CommitTable.NAME))) {
+        if (!Catalog.exists(connection, target.beside(CommitTable.NAME))) {
             if (Connections.any(connection, "SELECT FROM pg_publication")) {
                 return view;
             }

@@ -6,13 +6,14 @@ import io.runink.api.run.RunReport.Changes;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.relational.Login;
-import io.runink.relational.commit.StagingCommitter;
+import io.runink.relational.SqlError;
+import io.runink.relational.StagingNames;
+import io.runink.relational.commit.SinkDialect;
+import io.runink.relational.commit.StagingWriter;
 import io.runink.relational.group.ConnectionPool;
-import io.runink.spi.connector.SinkCommitter;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
-import io.runink.spi.group.SinkGroup;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,17 +22,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.arrow.vector.types.pojo.Schema;
 
 /** The sinks of a slice. Those with the same login share connections and one transaction. */
-public final class GroupCommit implements SinkGroup {
+public final class GroupCommit implements SinkDialect {
     private final ConnectionPool pool = new ConnectionPool();
-    private final Map<Object, Companions> companions = new HashMap<>();
+    private final Map<Object, Companions> companions = new ConcurrentHashMap<>();
 
     private record Staged(String uri, Optional<String> prepared) implements OtherSink {}
 
-    static ConnectionFactory login(SinkContext context) {
-        return new ConnectionFactory(
-                DatasetUri.parse(context.uri()), context.options(), context.secrets());
+    @Override
+    public ConnectionFactory login(SinkContext context) {
+        return ConnectionFactory.of(context);
     }
 
     @Override
@@ -39,17 +42,46 @@ public final class GroupCommit implements SinkGroup {
         ConnectionFactory login = login(context);
         Companions others = companions.computeIfAbsent(login.identity(), _ -> new Companions());
         others.add(login.address().sql(), context);
-        return new StagingWriter(context, pool, others);
+        return new StagingWriter(context, this);
     }
 
-    /** Returns the committer of a single sink. */
-    public SinkCommitter committer(SinkContext context) {
-        ConnectionFactory login = login(context);
-        StagingTable staging = StagingTable.of(login.address(), context.run());
-        return new StagingCommitter(context, this, () -> login.run(staging::abort));
+    @Override
+    public StagingTable staging(SinkContext context) {
+        String name = StagingNames.table(context.run(), StagingTable.NAME_BYTES_MAX);
+        return new StagingTable(login(context).address(), name);
     }
 
-    private static List<List<Member>> byLogin(List<Member> members) {
+    @Override
+    public Connection connect(SinkContext context) {
+        return pool.take(login(context));
+    }
+
+    @Override
+    public void release(SinkContext context, Connection connection) {
+        pool.release(login(context), connection);
+        // Nobody closes this object for a writer that is not part of a group.
+        if (companions.isEmpty()) {
+            close();
+        }
+    }
+
+    @Override
+    public Loader begin(StagingWriter sink, Schema rows) throws SQLException {
+        StagingTable staging = staging(sink.context());
+        DatasetUri target = staging.target();
+        // The compiler compares URIs as written, so it misses other spellings and connections.
+        if (sink.others().stream().anyMatch(it -> ForeignKeys.writes(it, target, target.sql()))) {
+            throw SqlError.ADDRESS.at(
+                    target,
+                    "another sink of the scenario also writes %s",
+                    "combine their rows with step 'union', or write to another table");
+        }
+        Object login = login(sink.context()).identity();
+        return new CopyLoader(
+                sink, rows, staging, companions.getOrDefault(login, new Companions()));
+    }
+
+    private List<List<Member>> byLogin(List<Member> members) {
         Map<Object, List<Member>> all = new LinkedHashMap<>();
         for (Member it : members) {
             all.computeIfAbsent(login(it.context()).identity(), _ -> new ArrayList<>()).add(it);

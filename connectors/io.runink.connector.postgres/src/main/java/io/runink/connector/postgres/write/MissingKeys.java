@@ -1,25 +1,17 @@
 package io.runink.connector.postgres.write;
 
-import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
-import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Connections;
-import io.runink.relational.SinkOptions.Mode;
-import io.runink.relational.commit.Deletions;
+import io.runink.relational.TableUri;
+import io.runink.relational.commit.Load;
 import io.runink.relational.table.ModeStatements;
-import io.runink.relational.table.TableOptions;
-import io.runink.spi.connector.TwoPhaseWriter.Coverage;
-import io.runink.spi.connector.TwoPhaseWriter.Review;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.arrow.vector.VectorSchemaRoot;
-import org.jspecify.annotations.Nullable;
 
-/** Stages the keys of rejected rows, and determines which rows a merge or history would delete. */
+/** Checks the foreign keys to the rows that a merge would delete. */
 final class MissingKeys {
 
     /**
@@ -42,81 +34,17 @@ final class MissingKeys {
             WHERE c.conparentid = 0 AND c.confrelid IN
             """;
 
-    private final StagingChecks checks;
-    private final StagingTable staging;
-    private final PlannedTable planned;
-    private @Nullable StagingRows kept;
-
-    MissingKeys(StagingChecks checks) {
-        this.checks = checks;
-        this.staging = checks.staging();
-        this.planned = checks.planned();
-    }
-
-    /** Stages keys. One that the columns cannot store matches no row, and is ignored. */
-    void keep(Connection connection, VectorSchemaRoot keys) throws SQLException {
-        if (kept == null) {
-            List<String> key = planned.key();
-            Transactions.beginUninterrupted(connection);
-            Connections.run(
-                    connection,
-                    "CREATE UNLOGGED TABLE %s AS SELECT %s FROM %s WITH NO DATA"
-                            .formatted(staging.kept().sql(), Sql.names(key), staging.sql()));
-            Map<String, String> types = new HashMap<>(checks.rules().types());
-            types.keySet().retainAll(key);
-            kept =
-                    new StagingRows(
-                            connection,
-                            ForeignKeys.none(staging.kept(), key),
-                            new RowConstraints(key, Map.of(), List.of(), types),
-                            List.of(),
-                            key.stream()
-                                    .map(it ->
-                                            ColumnLimit.of(
-                                                    planned.schema().findField(it),
-                                                    planned.table().columns().get(it)))
-                                    .toList(),
-                            List.of());
-            connection.commit();
-        }
-        kept.write(keys, (_, _, _) -> {});
-    }
-
-    boolean anyKept() {
-        return kept != null;
-    }
-
-    Review review(
-            Connection connection, PreparedCommit prepared, Coverage coverage, Companions others)
-            throws SQLException {
-        long keys = kept == null ? 0 : kept.end();
-        Transactions.beginUninterrupted(connection);
-        if (kept != null) {
-            staging.kept().seal(connection);
-            new StagingChecks(staging.kept(), planned, checks.rules()).count(connection, keys);
-        }
-        TableOptions options = planned.options();
-        ModeStatements modes = checks.moves().modes(planned.rows(), kept != null);
-        Deletions deletions = Deletions.count(connection, modes, coverage);
-        if (deletions.missing() > 0
-                && options.mode() == Mode.MERGE
-                && options.deleted().isEmpty()) {
-            requireUnreferenced(connection, modes, others);
-        }
-        String state = prepared.reviewed(deletions).text();
-        Review review = deletions.review(connection, modes, planned.plan(), state);
-        Transactions.commitDurably(connection);
-        return review;
-    }
+    private MissingKeys() {}
 
     /** Fails if a row that remains refers to a missing row, since the commit would then fail. */
-    private void requireUnreferenced(Connection connection, ModeStatements modes, Companions others)
+    static void requireUnreferenced(
+            Connection connection, Load load, ModeStatements modes, Companions others)
             throws SQLException {
-        DatasetUri target = staging.target();
+        TableUri target = load.staging().target();
         // The keys name columns as the table does now, and the staged rows may lack some of them.
         boolean renames =
-                planned.columns().stream().anyMatch(it -> !planned.plan().before(it).equals(it));
-        boolean whole = planned.columns().containsAll(planned.table().columns().keySet());
+                load.columns().stream().anyMatch(it -> !load.plan().schema().before(it).equals(it));
+        boolean whole = load.columns().containsAll(load.table().columns().keySet());
         for (List<String> key : referring(connection, target)) {
             String child = Sql.name(key.get(0), key.get(1));
             boolean self = child.equals(target.sql());
@@ -129,8 +57,8 @@ final class MissingKeys {
             String referenced =
                     "SELECT FROM %s t JOIN %s c ON %s WHERE %s"
                             .formatted(
-                                    planned.rows(),
-                                    self ? staging.sql() : child,
+                                    load.rows(),
+                                    self ? modes.staging() : child,
                                     key.get(3),
                                     modes.missing());
             if (Connections.any(connection, referenced)) {
@@ -139,7 +67,7 @@ final class MissingKeys {
         }
     }
 
-    static List<List<String>> referring(Connection connection, DatasetUri target)
+    static List<List<String>> referring(Connection connection, TableUri target)
             throws SQLException {
         return Connections.rows(connection, REFERRING + Sql.tree(target.sql()));
     }
@@ -151,7 +79,7 @@ final class MissingKeys {
      * @param missing the condition on {@code t} under which the run deletes a row, by table
      */
     static void requireNoCascade(
-            Connection connection, DatasetUri target, Map<String, String> missing)
+            Connection connection, TableUri target, Map<String, String> missing)
             throws SQLException {
         String deleted = missing.get(target.sql());
         for (List<String> key : referring(connection, target)) {
@@ -182,7 +110,7 @@ final class MissingKeys {
         }
     }
 
-    private static RuntimeException referenced(DatasetUri target, List<String> key) {
+    private static RuntimeException referenced(TableUri target, List<String> key) {
         return PostgresError.VALUE_REFUSED.exception(
                 "the run would delete rows of '%s' to which".formatted(target)
                         + " the foreign key '%s' of '%s' refers".formatted(key.get(2), key.get(1))

@@ -3,9 +3,11 @@ package io.runink.connector.postgres.write;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.Sql;
+import io.runink.relational.Column;
 import io.runink.relational.SinkErrors;
+import io.runink.relational.commit.Load;
 import io.runink.spi.contract.TypedColumns;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,17 +25,13 @@ record NestedCompatibility(Connection connection, SinkErrors errors) {
     private static final Set<String> PARSED = Set.of("int2", "int4", "int8", "bool", "bytea");
 
     /** Fails if an array or composite column would alter the values of a nested column. */
-    void require(PlannedTable planned, Contract contract) throws SQLException {
-        List<String> names = planned.columns();
+    void require(Load load, Contract contract) throws SQLException {
+        List<String> names = load.columns();
         for (int i = 0; i < names.size(); i++) {
-            Column column = planned.table().columns().get(names.get(i));
+            Column column = load.table().column(names.get(i));
             DataType type = contract.fields().get(i).type();
-            if (column != null && column.nested() && type.nested()) {
-                require(
-                        type,
-                        column,
-                        "NULL::" + planned.table().types().get(column.name()),
-                        column.name());
+            if (column.nested() && type.nested()) {
+                require(type, column, "NULL::" + load.table().type(column.name()), column.name());
             }
         }
     }
@@ -97,6 +95,6 @@ record NestedCompatibility(Connection connection, SinkErrors errors) {
     }
 
     private List<Column> describe(String expression) throws SQLException {
-        return Column.ofQuery(connection, "(SELECT " + expression + ")");
+        return Columns.ofQuery(connection, "(SELECT " + expression + ")");
     }
 }

@@ -1,23 +1,20 @@
 package io.runink.connector.postgres.write;
 
-import io.runink.connector.postgres.server.Column;
 import io.runink.connector.postgres.server.ServerFailures;
 import io.runink.connector.postgres.server.Sql;
-import io.runink.connector.postgres.write.TargetTable.UniqueKey;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.ValueKind;
-import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.Expected;
-import io.runink.relational.commit.Lookup;
+import io.runink.relational.commit.Load;
+import io.runink.relational.table.TargetTable.Trait;
+import io.runink.relational.table.TargetTable.UniqueKey;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.arrow.vector.types.pojo.ArrowType;
-import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -41,53 +38,23 @@ record RowConstraints(
                     + " WHERE attrelid = conrelid AND attnum = ANY (conkey) ORDER BY attnum) AS own"
                     + " FROM pg_constraint WHERE conrelid = ?::regclass AND contype = 'c'";
 
-    /**
-     * Loads the constraints of a table.
-     *
-     * @param known the key that identifies rows, or empty if there is none
-     */
-    static RowConstraints of(
-            Connection connection,
-            StagingTable staging,
-            TargetTable table,
-            Schema rows,
-            List<String> known)
-            throws SQLException {
-        List<String> columns = rows.getFields().stream().map(Field::getName).toList();
+    static RowConstraints of(Connection connection, Load load, Schema rows) throws SQLException {
+        List<String> columns = load.columns();
         Map<String, List<String>> checks = new LinkedHashMap<>();
         Connections.Mapper<Map.Entry<String, List<String>>> read =
                 it -> Map.entry(it.getString("conname"), Sql.strings(it, "own"));
-        Connections.list(connection, CHECKS, read, staging.sql())
+        Connections.list(connection, CHECKS, read, load.staging().sql())
                 .forEach(it -> checks.put(it.getKey(), it.getValue()));
         Map<String, String> types = new LinkedHashMap<>();
-        for (Field field : rows.getFields()) {
-            Column column = table.columns().get(field.getName());
-            if (column != null
-                    && (table.checked().contains(column.name()) || !certain(field, column))) {
+        for (int i = 0; i < columns.size(); i++) {
+            Column column = load.table().column(columns.get(i));
+            boolean text = rows.getFields().get(i).getType() instanceof ArrowType.Utf8;
+            if (load.table().has(column.name(), Trait.DOMAIN)
+                    || (text && column.form() != ValueKind.TEXT)) {
                 types.put(column.name(), column.type());
             }
         }
-        return new RowConstraints(
-                columns, checks, others(table, columns, new HashSet<>(known)), types);
-    }
-
-    private static List<UniqueKey> others(
-            TargetTable table, List<String> columns, Set<String> known) {
-        return table.keys().stream()
-                .filter(it -> !new HashSet<>(it.columns()).equals(known))
-                .filter(it -> columns.containsAll(it.columns()))
-                // Nested columns get their types only after all rows are staged.
-                .filter(it -> it.columns().stream().noneMatch(one -> nested(table, one)))
-                .toList();
-    }
-
-    private static boolean nested(TargetTable table, String column) {
-        Column its = table.columns().get(column);
-        return its != null && its.nested();
-    }
-
-    private static boolean certain(Field field, Column column) {
-        return !(field.getType() instanceof ArrowType.Utf8) || column.form() == ValueKind.TEXT;
+        return new RowConstraints(columns, checks, load.rowKeys(), types);
     }
 
     /** Returns whether the server accepts every row that is within the column limits. */
@@ -118,7 +85,7 @@ record RowConstraints(
         }
         for (int i = 0; i < keys.size(); i++) {
             if (name.equals(staging.index(i))) {
-                return taken(keys.get(i));
+                return Expected.unique(columns, keys.get(i));
             }
         }
         String column = ServerFailures.column(e, columns);
@@ -133,17 +100,5 @@ record RowConstraints(
                         : type.isEmpty()
                                 ? "a value that it takes"
                                 : "a value of type '" + type + "'");
-    }
-
-    private Expected taken(UniqueKey key) {
-        return Expected.unique(columns.indexOf(key.columns().getFirst()), key.name());
-    }
-
-    /** Returns the checks of unique keys against existing rows, given the upsert key, if any. */
-    List<Lookup> lookups(StagingTable staging, String rows, List<String> known) {
-        Conditions sql = new Conditions(staging.target());
-        return keys.stream()
-                .map(it -> new Lookup(sql.taken(rows, it.columns(), known), taken(it)))
-                .toList();
     }
 }

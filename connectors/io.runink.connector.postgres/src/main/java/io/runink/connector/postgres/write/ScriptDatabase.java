@@ -77,7 +77,7 @@ public final class ScriptDatabase implements Database {
                         ? commitSchema.get()
                         : Connections.ask(connection, SCHEMA, CommitTable.NAME).orElse("public");
         DatasetUri target = new DatasetUri(address.server(), address.database(), schema, TARGET);
-        boolean existed = TargetTable.exists(connection, target.beside(CommitTable.NAME));
+        boolean existed = Catalog.exists(connection, target.beside(CommitTable.NAME));
         if (!existed) {
             CommitLogs.create(connection, target);
         }

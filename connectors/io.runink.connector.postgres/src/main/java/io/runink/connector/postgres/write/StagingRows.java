@@ -6,12 +6,13 @@ import io.runink.relational.Connections;
 import io.runink.relational.commit.Batch;
 import io.runink.relational.commit.Expected;
 import io.runink.relational.commit.Lookup;
-import io.runink.spi.connector.TwoPhaseWriter.Refusals;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.arrow.vector.VectorSchemaRoot;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -40,8 +41,7 @@ final class StagingRows {
     private final RowConstraints rules;
     private final List<Lookup> lookups;
     private final ForeignKeys references;
-    private long rows;
-    private long staged;
+
     private @Nullable CopyIn endless;
 
     /**
@@ -54,17 +54,19 @@ final class StagingRows {
             ForeignKeys references,
             RowConstraints rules,
             List<Lookup> lookups,
-            List<ColumnLimit> limits,
-            List<String> filled)
+            Map<String, ColumnLimit> limits,
+            Predicate<String> filled)
             throws SQLException {
         boolean numbered = !lookups.isEmpty() || references.anyVisible();
-        boolean[] required = new boolean[limits.size()];
+        boolean[] required = new boolean[rules.columns().size()];
         for (int i = 0; i < required.length; i++) {
-            required[i] = filled.contains(rules.columns().get(i));
+            required[i] = filled.test(rules.columns().get(i));
         }
         this.staging = references.staging();
         this.connection = connection;
-        this.encoder = new CopyEncoder(limits, required, numbered);
+        List<ColumnLimit> ordered =
+                rules.columns().stream().map(it -> Objects.requireNonNull(limits.get(it))).toList();
+        this.encoder = new CopyEncoder(ordered, required, numbered);
         this.copy = staging.copy(rules.columns(), numbered);
         this.rules = rules;
         this.lookups = lookups;
@@ -78,20 +80,14 @@ final class StagingRows {
     }
 
     /** Stages a batch, except for the rows that it rejects. */
-    void write(VectorSchemaRoot batch, Refusals refused) throws SQLException {
-        int count = batch.getRowCount();
-        Batch all = new Batch(batch, new boolean[count], rows, refused);
+    void write(Batch all) throws SQLException {
         if (rules.none() && lookups.isEmpty() && !references.anyVisible()) {
             CopyIn current = endless == null ? copy() : endless;
             endless = current;
-            encoder.write(current, all, 0, count);
+            encoder.write(current, all, 0, all.left().length);
         } else {
             send(all);
             lookUp(all);
-        }
-        rows += count;
-        for (boolean left : all.left()) {
-            staged += left ? 0 : 1;
         }
     }
 
@@ -170,19 +166,18 @@ final class StagingRows {
         Connections.run(connection, BY_INDEX);
         List<Batch.Violation> violations = new ArrayList<>();
         for (Lookup lookup : all) {
-            violations.addAll(batch.violations(connection, staging.address(), lookup));
+            violations.addAll(batch.violations(connection, staging, lookup));
         }
-        Batch.remove(connection, staging.address(), violations);
+        Batch.remove(connection, staging, violations);
         Transactions.commitLazily(connection);
         batch.refuse(violations);
     }
 
-    /** Commits the last rows, and returns how many the staging table must contain. */
-    long end() throws SQLException {
+    /** Commits the last rows. */
+    void end() throws SQLException {
         if (endless != null) {
             endless.endCopy();
             Transactions.commitLazily(connection);
         }
-        return staged;
     }
 }

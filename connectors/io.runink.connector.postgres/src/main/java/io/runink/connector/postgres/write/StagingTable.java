@@ -1,32 +1,33 @@
 package io.runink.connector.postgres.write;
 
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.ServerFailures;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.connector.postgres.server.Transactions;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
+import io.runink.relational.SqlError;
 import io.runink.relational.StagingNames;
+import io.runink.relational.commit.Load;
+import io.runink.relational.commit.Staging;
+import io.runink.relational.table.TableColumn;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.arrow.vector.types.pojo.Field;
-import org.apache.arrow.vector.types.pojo.Schema;
+import java.util.OptionalLong;
 
 /**
- * The table that stores the rows of a run until its commit. It is in the target's schema and has
- * the same types and checks, so invalid rows are rejected immediately.
- *
- * <p>If the server supports logical replication, the table is unlogged while its rows change. A
- * change to it would stop a subscriber that lacks it. Making it logged afterward copies its rows.
+ * If the server supports logical replication, the staging table is unlogged while its rows change.
+ * A change to it would stop a subscriber that lacks it. Making it logged afterward copies its rows.
  */
-record StagingTable(DatasetUri target, String name) {
-
+record StagingTable(DatasetUri target, String name) implements Staging {
     /** The row number column, which is added if batches need lookups. */
     static final String ROW = Sql.name(StagingNames.ROW);
 
@@ -63,29 +64,19 @@ record StagingTable(DatasetUri target, String name) {
                     + UNPUBLISHED
                     + ")";
 
-    private static final String COMMENT = "Rows of a Runink run that is not yet committed";
-
-    /** Identifies the runs of 1.0.0 and earlier, whose sinks could not allow skipped rows. */
-    private static final String EARLIER_COMMENT = "Rows of a run of Runink, until its commit";
+    /** Follows the number of rows in the table's comment, which versions up to 1.0.0 lack. */
+    private static final String COMMENT = " rows of a Runink run that is not yet committed";
 
     /** The longest name that PostgreSQL does not truncate. */
     static final int NAME_BYTES_MAX = 63;
 
-    /** Returns the staging table of a run, which may be left over from a crash. */
-    static StagingTable of(DatasetUri target, String run) {
-        return new StagingTable(target, StagingNames.table(run, NAME_BYTES_MAX));
+    @Override
+    public boolean exists(Connection connection) throws SQLException {
+        return Catalog.exists(connection, target.beside(name));
     }
 
-    DatasetUri address() {
-        return target.beside(name);
-    }
-
-    String sql() {
-        return Sql.name(target.schema(), name);
-    }
-
-    /** Returns the table for the keys of rejected rows. */
-    StagingTable kept() {
+    @Override
+    public StagingTable kept() {
         return new StagingTable(target, StagingNames.PREFIX + StagingNames.digest(name) + "_kept");
     }
 
@@ -97,34 +88,31 @@ record StagingTable(DatasetUri target, String name) {
     /**
      * Creates the table for rows of this schema. Dropping a column drops the checks that use it.
      */
-    void create(Connection connection, PlannedTable planned, boolean unpublished)
+    void create(Connection connection, Load load, TableChanges planned, boolean unpublished)
             throws SQLException {
         List<String> statements = new ArrayList<>();
-        List<String> names = planned.columns();
-        TargetTable table = planned.table();
+        List<String> names = load.columns();
+        boolean exists = load.plan().table().exists();
         List<String> parts = new ArrayList<>();
-        if (planned.existing().isPresent()) {
+        if (exists) {
             parts.add("LIKE " + target.sql() + " INCLUDING CONSTRAINTS");
             bounds(connection)
                     .ifPresent(it -> parts.add("CONSTRAINT " + PARTITION + " CHECK (" + it + ")"));
         } else {
-            planned.shape()
-                    .all()
-                    .forEach(it ->
-                            parts.add(
-                                    TableChanges.definition(it, table.types())
-                                            + (it.required() ? " NOT NULL" : "")));
+            for (TableColumn it : load.plan().shape().all()) {
+                parts.add(planned.definition(it) + (it.required() ? " NOT NULL" : ""));
+            }
         }
         String create = unpublished ? "CREATE TABLE " : "CREATE UNLOGGED TABLE ";
         statements.add(create + sql() + " (" + String.join(", ", parts) + ")");
-        planned.existing().ifPresent(it -> statements.addAll(it.statements(sql())));
+        statements.addAll(planned.statements(sql()));
         List<String> changes = new ArrayList<>();
-        for (Column it : table.columns().values()) {
+        for (Column it : load.table().names().stream().map(load.table()::column).toList()) {
             String column = Sql.name(it.name());
             // COPY has a special syntax for arrays and composites, so stage them as JSON.
             if (!names.contains(it.name())) {
                 changes.add("DROP COLUMN " + column);
-            } else if (it.nested() && planned.existing().isEmpty()) {
+            } else if (it.nested() && !exists) {
                 changes.add("ALTER COLUMN " + column + " TYPE jsonb USING NULL");
             } else if (it.nested()) {
                 changes.add("DROP COLUMN " + column);
@@ -137,9 +125,8 @@ record StagingTable(DatasetUri target, String name) {
         lock(connection);
         drop(connection);
         Connections.run(connection, statements.toArray(String[]::new));
-        Optional<String> partition = TableStatements.partition(planned.options());
-        if (partition.isPresent()) {
-            restrict(connection, partition.get());
+        if (!load.options().where().isEmpty()) {
+            restrict(connection, load.syntax().partition());
         }
     }
 
@@ -182,7 +169,7 @@ record StagingTable(DatasetUri target, String name) {
 
     /** Returns the names of a table's columns. */
     static List<String> columns(Connection connection, String table) throws SQLException {
-        return Column.ofTable(connection, table).stream().map(Column::name).toList();
+        return Columns.ofTable(connection, table).stream().map(Column::name).toList();
     }
 
     /**
@@ -212,35 +199,42 @@ record StagingTable(DatasetUri target, String name) {
     }
 
     /** Makes the rows durable once the transaction commits. They must not change afterward. */
-    void seal(Connection connection) throws SQLException {
+    void seal(Connection connection, long rows) throws SQLException {
         Connections.run(
                 connection,
                 "ALTER TABLE " + sql() + " DROP COLUMN IF EXISTS " + ROW + ", SET LOGGED",
-                "COMMENT ON TABLE " + sql() + " IS " + Sql.text(COMMENT));
+                "COMMENT ON TABLE " + sql() + " IS " + Sql.text(rows + COMMENT));
+        // A server empties unlogged tables when it recovers from a crash.
+        if (count(connection) != rows) {
+            throw SqlError.CONNECTION_LOST.at(
+                    target,
+                    "the server of %s lost staged rows, which happens in a crash or failover",
+                    "run the scenario again");
+        }
     }
 
-    /** Returns whether the run was prepared by a version that checks for skipped rows. */
-    boolean checked(Connection connection) throws SQLException {
-        return !Connections.ask(
-                        connection, "SELECT obj_description(?::regclass, 'pg_class')", sql())
-                .orElse("")
-                .equals(EARLIER_COMMENT);
+    /** Returns the number of rows that {@link #seal} has recorded. */
+    OptionalLong sealedRows(Connection connection) throws SQLException {
+        String select = "SELECT substring(obj_description(?::regclass, 'pg_class'), '^\\d{1,18}')";
+        return Connections.ask(connection, select, sql()).stream()
+                .mapToLong(Long::parseLong)
+                .findFirst();
     }
 
     /** Converts the columns that were staged as JSON to the target's types. */
-    void convert(Connection connection, Schema rows, TargetTable table) throws SQLException {
-        for (Field field : rows.getFields()) {
-            Column column = table.columns().get(field.getName());
-            if (column == null || !column.nested()) {
+    void convert(Connection connection, Load load) throws SQLException {
+        TargetTable table = load.table();
+        for (Column column : load.columns().stream().map(table::column).toList()) {
+            if (!column.nested()) {
                 continue;
             }
             String name = Sql.name(column.name());
             String alter = "ALTER TABLE " + sql() + " ALTER COLUMN " + name;
-            String type = table.types().get(column.name());
+            String type = table.type(column.name());
             // The function needs a row type, and the target may not have the column yet.
             String row =
                     Sql.name(target.schema(), StagingNames.PREFIX + StagingNames.digest(sql()));
-            requireUnrounded(connection, column, String.valueOf(type));
+            requireUnrounded(connection, column, type);
             Connections.run(
                     connection,
                     "CREATE TYPE " + row + " AS (v " + type + ")",
@@ -253,7 +247,7 @@ record StagingTable(DatasetUri target, String name) {
                             + name
                             + "))).v",
                     "DROP TYPE " + row);
-            if (table.filled().contains(column.name())) {
+            if (table.has(column.name(), Trait.NOT_NULL)) {
                 Connections.run(connection, alter + " SET NOT NULL");
             }
         }
@@ -281,31 +275,6 @@ record StagingTable(DatasetUri target, String name) {
                 + Sql.names(columns)
                 + (numbered ? ", " + ROW : "")
                 + ") FROM STDIN";
-    }
-
-    /**
-     * Returns the statement that appends the rows or, with a key, upserts them.
-     *
-     * @param others the columns that an upsert updates
-     */
-    String insert(List<String> columns, List<String> key, List<String> others) {
-        String names = Sql.names(columns);
-        String insert =
-                "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s"
-                        .formatted(target.sql(), names, names, sql());
-        if (key.isEmpty()) {
-            return insert;
-        }
-
-        String conflict = insert + " ON CONFLICT (" + Sql.names(key) + ") DO ";
-        return others.isEmpty()
-                ? conflict + "NOTHING"
-                : conflict
-                        + "UPDATE SET "
-                        + others.stream()
-                                .map(Sql::name)
-                                .map(it -> it + " = excluded." + it)
-                                .collect(Collectors.joining(", "));
     }
 
     /** Creates the target by renaming this table, which saves a copy; false if that is unsafe. */
@@ -338,15 +307,16 @@ record StagingTable(DatasetUri target, String name) {
         return true;
     }
 
-    /** Drops the table in a separate transaction. */
-    void abort(Connection connection) throws SQLException {
+    @Override
+    public void abort(Connection connection) throws SQLException {
         Transactions.beginUninterrupted(connection);
         lock(connection);
         drop(connection);
         connection.commit();
     }
 
-    void drop(Connection connection) throws SQLException {
+    @Override
+    public void drop(Connection connection) throws SQLException {
         Connections.run(connection, "DROP TABLE IF EXISTS " + sql() + ", " + kept().sql());
     }
 

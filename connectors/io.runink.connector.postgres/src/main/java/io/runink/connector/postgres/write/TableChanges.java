@@ -1,37 +1,49 @@
 package io.runink.connector.postgres.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.DataType.Kind;
-import io.runink.connector.postgres.server.Column;
+import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
-import io.runink.connector.postgres.write.TargetTable.UniqueKey;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.table.SchemaPlan;
 import io.runink.relational.table.SchemaPlan.Change;
-import io.runink.relational.table.SchemaPlan.Fit;
 import io.runink.relational.table.TableColumn;
 import io.runink.relational.table.TableOptions;
 import io.runink.relational.table.TableOptions.SchemaPolicy;
-import io.runink.relational.table.TableShape;
+import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Attribute;
+import io.runink.relational.table.TargetTable.Trait;
+import io.runink.relational.table.TargetTable.UniqueKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.BiPredicate;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * A schema plan for an existing table, and its SQL.
+ * The SQL that creates or changes a table.
  *
  * @param types the SQL type of each column of the shape
  */
-record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> types) {
+record TableChanges(TablePlan plan, Map<String, String> types) {
+
+    private static final String RUN = "review and run";
 
     /** Finds a column that must remain NOT NULL: an identity column, or the replica identity. */
     private static final String IDENTITY =
@@ -62,41 +74,46 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
     }
 
     /**
-     * Plans the changes, and fails if there are conflicts.
+     * Plans the changes for rows that are about to be staged.
      *
-     * @param fits whether an existing column stores the values of a needed one
+     * @param declared the types of new columns that differ from the default, by index
      */
-    static TableChanges of(
-            TargetTable table,
-            TableShape shape,
-            Map<String, String> types,
-            BiPredicate<TableColumn, Column> fits) {
-        List<SchemaPlan.Existing> existing =
-                table.columns().keySet().stream()
-                        .map(it ->
-                                new SchemaPlan.Existing(
-                                        it,
-                                        table.filled().contains(it),
-                                        !table.required().contains(it)))
-                        .toList();
-        SchemaPlan plan =
-                SchemaPlan.of(
-                        shape,
-                        existing,
-                        table.keys().stream().map(UniqueKey::columns).toList(),
-                        (column, name) -> {
-                            Column old = Objects.requireNonNull(table.columns().get(name));
-                            if (shape.options().schema() == SchemaPolicy.EVOLVE
-                                    && !table.checked().contains(name)
-                                    && widens(ColumnCompatibility.type(old), column.type())) {
-                                return Fit.WIDEN;
-                            }
-                            return fits.test(column, old) ? Fit.FITS : Fit.INCOMPATIBLE;
-                        });
-        TableChanges changes = new TableChanges(table, plan, types);
-        if (!plan.conflicts().isEmpty()) {
-            throw changes.refuse(plan.problem());
+    static TableChanges forRows(
+            Connection connection, TablePlan draft, Schema rows, Map<Integer, String> declared)
+            throws SQLException {
+        Map<String, Field> fields = draft.fields(rows);
+        Map<String, String> types = new HashMap<>();
+        for (TableColumn it : draft.shape().all()) {
+            String type =
+                    ColumnCompatibility.sqlType(requireNonNull(fields.get(it.name())), it.type());
+            boolean added = !draft.table().columns().containsKey(it.name());
+            types.put(it.name(), added ? declared.getOrDefault(types.size(), type) : type);
         }
+        boolean evolve = draft.shape().options().schema() == SchemaPolicy.EVOLVE;
+        BiPredicate<TableColumn, Column> fits =
+                (needed, column) ->
+                        draft.shape().managed().contains(needed)
+                                ? ColumnCompatibility.type(column).equals(needed.type())
+                                : ColumnCompatibility.fits(
+                                        requireNonNull(fields.get(needed.name())), column, evolve);
+        return draft.shape().options().counted()
+                ? of(connection, draft, types, fits)
+                : new TableChanges(draft, types);
+    }
+
+    /** Plans the changes, and fails if they conflict or the server would reject them. */
+    static TableChanges of(
+            Connection connection,
+            TablePlan draft,
+            Map<String, String> types,
+            BiPredicate<TableColumn, Column> fits)
+            throws SQLException {
+        BiPredicate<TableColumn, Column> widens =
+                (needed, old) ->
+                        !draft.table().has(old.name(), Trait.DOMAIN)
+                                && widens(ColumnCompatibility.type(old), needed.type());
+        TableChanges changes = new TableChanges(draft.compare(widens, fits), types);
+        changes.requirePossible(connection);
         return changes;
     }
 
@@ -114,37 +131,35 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
                 : SchemaPlan.widens(from, to);
     }
 
-    private RuntimeException refuse(String problem) {
-        return refuse(problem, "review and run");
-    }
-
     private RuntimeException refuse(String problem, String action) {
-        List<String> all = new ArrayList<>(statements(table.address().sql()));
-        plan.conflicts().forEach(it -> all.add(statement(table.address().sql(), it)));
-        return PostgresError.SCHEMA_CONFLICT.exception(
-                "'" + table.address() + "' does not match the contract and the options: " + problem,
-                "write to another table, or " + action + ": " + String.join("; ", all));
+        String name = plan.table().address().sql();
+        List<String> all = new ArrayList<>(statements(name));
+        plan.schema().conflicts().forEach(it -> all.add(statement(name, it)));
+        return plan.conflict(problem, action + ": " + String.join("; ", all));
     }
 
-    /** Fails if the server would reject the changes in the commit. */
-    void requirePossible(Connection connection) throws SQLException {
-        String name = table.address().sql();
+    private void requirePossible(Connection connection) throws SQLException {
+        if (!plan.schema().conflicts().isEmpty()) {
+            throw refuse(plan.schema().problem(), RUN);
+        }
+        String name = plan.table().address().sql();
         String fixed =
                 "SELECT FROM pg_class WHERE (NOT pg_has_role(relowner, 'USAGE') OR relispartition"
                         + " OR relkind NOT IN ('r', 'p') OR reloftype <> 0) AND oid = "
                         + Sql.text(name)
                         + "::regclass";
-        if (!plan.changes().isEmpty() && Connections.any(connection, fixed)) {
-            throw refuse("the user does not own it, or it is not an independent table");
+        if (!plan.schema().changes().isEmpty() && Connections.any(connection, fixed)) {
+            throw refuse("the user does not own it, or it is not an independent table", RUN);
         }
-        for (Change change : plan.changes()) {
+        for (Change change : plan.schema().changes()) {
             if (change instanceof SchemaPlan.Relax(String column)
-                    && Connections.ask(connection, IDENTITY, name, plan.before(column))
+                    && Connections.ask(connection, IDENTITY, name, plan.schema().before(column))
                             .isPresent()) {
-                throw refuse("'" + column + "' is an identity, so the contract must require it");
+                throw refuse(
+                        "'" + column + "' is an identity, so the contract must require it", RUN);
             }
             if (change instanceof SchemaPlan.Retype(TableColumn column)) {
-                String old = plan.before(column.name());
+                String old = plan.schema().before(column.name());
                 Optional<String> blocker = Connections.ask(connection, blockers(name, old));
                 if (blocker.isPresent()) {
                     throw refuse(
@@ -158,7 +173,7 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
 
     /** Returns the statements that apply the changes to the table, or to a copy of it. */
     List<String> statements(String name) {
-        return plan.changes().stream().map(it -> statement(name, it)).toList();
+        return plan.schema().changes().stream().map(it -> statement(name, it)).toList();
     }
 
     private String statement(String name, Change change) {
@@ -169,9 +184,9 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
                     // The existing rows need a start, because it becomes part of the key.
                     case SchemaPlan.Add(TableColumn it) ->
                             "ADD COLUMN "
-                                    + definition(it, types)
+                                    + definition(it)
                                     + (it.name().equals(TableOptions.VALID_FROM)
-                                                    && !plan.conflicts().isEmpty()
+                                                    && !plan.schema().conflicts().isEmpty()
                                             ? " DEFAULT now()"
                                             : "");
                     case SchemaPlan.Retype(TableColumn it) ->
@@ -186,7 +201,7 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
 
     private String rekey(List<String> key) {
         List<String> actions = new ArrayList<>();
-        table.keys().stream()
+        plan.table().keys().stream()
                 .filter(it -> it.primary() || key.isEmpty())
                 .limit(1)
                 .forEach(it -> actions.add("DROP CONSTRAINT " + Sql.name(it.name())));
@@ -197,7 +212,7 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
     }
 
     /** Returns the name and type of a new column. */
-    static String definition(TableColumn column, Map<String, String> types) {
+    String definition(TableColumn column) {
         if (column.name().getBytes(UTF_8).length > StagingTable.NAME_BYTES_MAX) {
             throw PostgresError.SCHEMA_CONFLICT.exception(
                     "the column name '" + column.name() + "' is longer than PostgreSQL allows",
@@ -206,10 +221,64 @@ record TableChanges(TargetTable table, SchemaPlan plan, Map<String, String> type
         return Sql.name(column.name()) + " " + types.get(column.name());
     }
 
-    /** Returns the SQL types of the columns that the sink maintains. */
-    static Map<String, String> managedTypes(TableShape shape) {
-        Map<String, String> types = new LinkedHashMap<>();
-        shape.managed().forEach(it -> types.put(it.name(), ColumnCompatibility.sqlType(it.type())));
-        return types;
+    /** Returns the SQL type that each column has after the changes. */
+    private Map<String, String> futureTypes() {
+        Map<String, String> all = new LinkedHashMap<>();
+        plan.table().columns().forEach((name, it) -> all.put(plan.schema().after(name), it.type()));
+        for (TableColumn it : plan.shape().all()) {
+            if (!all.containsKey(it.name())
+                    || plan.schema().changes().contains(new SchemaPlan.Retype(it))) {
+                all.put(it.name(), types.get(it.name()));
+            }
+        }
+        return all;
+    }
+
+    /** Returns a table or subquery with the existing rows, in the future columns. */
+    String rows() {
+        TargetTable old = plan.table();
+        String from = old.exists() ? " FROM " + old.address().sql() : " WHERE false";
+        StringJoiner select = new StringJoiner(", ", "(SELECT ", from + ")");
+        for (Map.Entry<String, String> it : futureTypes().entrySet()) {
+            String before = plan.schema().before(it.getKey());
+            String value = old.columns().containsKey(before) ? Sql.name(before) : "NULL";
+            select.add(value + "::" + it.getValue() + " AS " + Sql.name(it.getKey()));
+        }
+        return plan.alters() ? select.toString() : old.address().sql();
+    }
+
+    /** Returns the table as it will be after the commit. */
+    TargetTable future(Connection connection) throws SQLException {
+        TargetTable old = plan.table();
+        if (!plan.alters()) {
+            return old;
+        }
+        Iterator<Column> found = Columns.ofQuery(connection, rows()).iterator();
+        Map<String, Attribute> columns = new LinkedHashMap<>();
+        futureTypes()
+                .forEach((it, type) ->
+                        columns.put(it, new Attribute(found.next(), type, traits(it))));
+        List<UniqueKey> keys = new ArrayList<>();
+        for (UniqueKey it : old.keys()) {
+            List<String> renamed = it.columns().stream().map(plan.schema()::after).toList();
+            keys.add(new UniqueKey(it.name(), renamed, it.primary(), it.nullsEqual()));
+        }
+        if (!old.exists()) {
+            keys.add(new UniqueKey("", plan.shape().primaryKey(), true, false));
+        }
+        return new TargetTable(old.address(), true, columns, keys);
+    }
+
+    private Set<Trait> traits(String name) {
+        Set<Trait> traits = EnumSet.allOf(Trait.class);
+        traits.removeIf(it -> !plan.table().has(plan.schema().before(name), it));
+        if (plan.schema().changes().contains(new SchemaPlan.Relax(name))) {
+            traits.remove(Trait.NOT_NULL);
+        } else if (!plan.table().exists()
+                && plan.shape().all().stream()
+                        .anyMatch(it -> it.required() && it.name().equals(name))) {
+            traits.add(Trait.NOT_NULL);
+        }
+        return traits;
     }
 }

@@ -1,6 +1,6 @@
 package io.runink.connector.postgres.write;
 
-import io.runink.api.run.RunReport.Changes;
+import io.runink.api.contract.DataType;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
@@ -8,11 +8,13 @@ import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.commit.StagedTable;
-import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableColumn;
 import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TablePlan;
 import io.runink.relational.table.TableShape;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import java.sql.Connection;
@@ -23,12 +25,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /** The catalog queries, locks and statements with which one sink is committed. */
 final class TableCommit extends StagedTable {
 
-    private final SinkContext context;
     private final DatasetUri address;
     private final PreparedCommit prepared;
     private final StagingTable staging;
@@ -39,9 +41,10 @@ final class TableCommit extends StagedTable {
     private Optional<String> deleted = Optional.empty();
 
     TableCommit(SinkContext context, String text) {
-        this.context = context;
+        PreparedCommit prepared = PreparedCommit.parse(text);
+        super(context, prepared.deletions());
         this.address = DatasetUri.parse(context.uri());
-        this.prepared = PreparedCommit.parse(text);
+        this.prepared = prepared;
         this.staging = new StagingTable(address, prepared.staging());
         this.options =
                 TableOptions.of(context, PostgresError.OPTION)
@@ -49,8 +52,8 @@ final class TableCommit extends StagedTable {
     }
 
     @Override
-    public SinkContext context() {
-        return context;
+    public StagingTable staging() {
+        return staging;
     }
 
     @Override
@@ -61,9 +64,7 @@ final class TableCommit extends StagedTable {
     /** Returns whether rows may be deleted, so that others can no longer refer to them. */
     boolean removesRows() {
         return options.mode() == Mode.REPLACE
-                || (options.mode() == Mode.MERGE
-                        && options.deleted().isEmpty()
-                        && prepared.deletions().missing() > 0);
+                || (options.deletesMissing() && prepared.deletions().missing() > 0);
     }
 
     boolean counted() {
@@ -101,22 +102,12 @@ final class TableCommit extends StagedTable {
 
     @Override
     protected CommitLog openLog(Connection connection) throws SQLException {
-        return CommitLogs.open(connection, address, context);
+        return CommitLogs.open(connection, address, context());
     }
 
     @Override
-    protected void inspect(Connection connection) throws SQLException {
-        for (StagingTable it :
-                prepared.deletions().kept() ? List.of(staging, staging.kept()) : List.of(staging)) {
-            if (!TargetTable.exists(connection, it.address())) {
-                throw address.errors().stagingMissing(it.sql());
-            }
-        }
-        // The later checks compare the target with the staging table, so they rely on its rows.
-        String count = "SELECT count(*) FROM " + staging.sql();
-        if (options.counted() && Connections.count(connection, count) != prepared.rows()) {
-            throw address.errors().stagingMissing(staging.sql());
-        }
+    protected OptionalLong preparedRows(Connection connection) throws SQLException {
+        return counted() ? OptionalLong.of(prepared.rows()) : staging.sealedRows(connection);
     }
 
     @Override
@@ -133,13 +124,14 @@ final class TableCommit extends StagedTable {
     @Override
     protected void plan(Connection connection) throws SQLException {
         if (adopted) {
-            Changes all = new Changes(prepared.rows(), 0, 0, 0);
-            expect(CheckedWrite.NONE, CheckedWrite.NONE, Optional.of(all));
+            planNothing();
             return;
         }
         List<String> columns = StagingTable.columns(connection, staging.sql());
         TargetTable table =
-                options.keyed() ? TargetTable.find(connection, address) : TargetTable.none(address);
+                options.keyed()
+                        ? Catalog.find(connection, address)
+                        : TargetTable.undefined(address, true);
         List<String> key =
                 !options.keyed()
                         ? List.of()
@@ -148,36 +140,20 @@ final class TableCommit extends StagedTable {
             // Advance first, so that concurrent inserts do not take the values about to be written.
             Sequences.find(connection, staging, columns).advance(connection);
         }
-        TableStatements statements = new TableStatements(staging, table, columns, key, options);
-        ModeStatements modes = statements.modes(address.sql(), prepared.deletions().kept());
+        TableShape shape = TableShape.named(columns, key, options);
+        TableStatements syntax = new TableStatements(table, shape);
+        ModeStatements modes =
+                staging.modes(syntax, address.sql(), shape, prepared.deletions().kept());
         if (options.followsDeletes()) {
             String referring =
                     "SELECT FROM pg_constraint WHERE confrelid IN " + Sql.tree(address.sql());
-            Phase removal = Connections.any(connection, referring) ? Phase.DELETE : Phase.CLEAR;
-            planMerge(connection, modes, prepared.rows(), prepared.deletions(), removal);
-            if (options.mode() == Mode.MERGE
-                    && options.deleted().isEmpty()
-                    && !write(Phase.DELETE).statements().isEmpty()) {
+            planMerge(connection, modes, Connections.any(connection, referring));
+            if (options.deletesMissing() && !write(Phase.DELETE).statements().isEmpty()) {
                 deleted = Optional.of(modes.missing());
             }
-            return;
+        } else {
+            planInsert(connection, modes, rows -> TableStatements.insertAll(modes, rows));
         }
-        long rows =
-                options.counted()
-                        ? prepared.rows()
-                        : Connections.count(connection, "SELECT count(*) FROM " + staging.sql());
-        long replaced =
-                options.mode() == Mode.REPLACE
-                        ? Connections.count(connection, "SELECT count(*) " + statements.replaced())
-                        : 0;
-        boolean counted = options.counted() && columns.containsAll(key);
-        long inserted =
-                counted && options.keyed() ? modes.count(connection, rows).inserted() : rows;
-        expect(
-                statements.clear(replaced),
-                statements.insertAll(rows),
-                Optional.of(new Changes(inserted, rows - inserted, 0, replaced))
-                        .filter(_ -> counted));
     }
 
     /**
@@ -196,33 +172,26 @@ final class TableCommit extends StagedTable {
         if (adopted) {
             return;
         }
-        TargetTable staged = TargetTable.find(connection, address.beside(staging.name()));
-        List<TableColumn> columns =
-                staged.columns().values().stream()
-                        .map(it ->
-                                new TableColumn(
-                                        it.name(),
-                                        ColumnCompatibility.type(it),
-                                        staged.filled().contains(it.name()),
-                                        List.of(prepared.was().getOrDefault(it.name(), it.name()))))
-                        .toList();
+        TargetTable staged = Catalog.find(connection, address.beside(staging.name()));
+        List<TableColumn> columns = new ArrayList<>();
+        Map<String, String> types = new HashMap<>();
+        for (String name : staged.names()) {
+            DataType type = ColumnCompatibility.type(staged.column(name));
+            List<String> was = List.of(prepared.was().getOrDefault(name, name));
+            columns.add(new TableColumn(name, type, staged.has(name, Trait.NOT_NULL), was));
+            types.put(name, staged.type(name));
+        }
         TableShape shape = new TableShape(columns, prepared.key(), options);
-        Map<String, String> types = TableChanges.managedTypes(shape);
-        types.putAll(staged.types());
+        shape.managed().forEach(it -> types.put(it.name(), ColumnCompatibility.sqlType(it.type())));
         if (!created) {
             Connections.run(connection, "LOCK TABLE " + address.sql());
-            TableChanges plan =
-                    TableChanges.of(
-                            TargetTable.find(connection, address),
-                            shape,
-                            types,
-                            TableChanges::stores);
-            plan.requirePossible(connection);
+            TablePlan draft = new TablePlan(Catalog.find(connection, address), shape);
+            TableChanges plan = TableChanges.of(connection, draft, types, TableChanges::stores);
             Connections.run(connection, plan.statements(address.sql()).toArray(String[]::new));
             return;
         }
         List<String> parts = new ArrayList<>(List.of("LIKE " + staging.sql()));
-        shape.managed().forEach(it -> parts.add(TableChanges.definition(it, types)));
+        shape.managed().forEach(it -> parts.add(Sql.name(it.name()) + " " + types.get(it.name())));
         if (!shape.key().isEmpty()) {
             parts.add("PRIMARY KEY (" + Sql.names(shape.primaryKey()) + ")");
         }
@@ -233,11 +202,7 @@ final class TableCommit extends StagedTable {
 
     @Override
     protected boolean maySkip(Connection connection) throws SQLException {
-        return super.maySkip(connection) || !staging.checked(connection);
-    }
-
-    @Override
-    protected void dropStaging(Connection connection) throws SQLException {
-        staging.drop(connection);
+        // The sinks of 1.0.0 and earlier could not allow skipped rows.
+        return super.maySkip(connection) || staging.sealedRows(connection).isEmpty();
     }
 }

@@ -1,88 +1,79 @@
 package io.runink.connector.postgres.write;
 
 import io.runink.connector.postgres.server.Sql;
-import io.runink.relational.SinkOptions.Mode;
+import io.runink.relational.Connections;
 import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
-import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TableShape;
+import io.runink.relational.table.TargetTable;
+import io.runink.relational.table.TargetTable.Trait;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * The statements that move the staged rows to the target.
- *
- * @param key the key that identifies rows, or an empty list
- * @param options the options, with the table's spelling of names
- */
-record TableStatements(
-        StagingTable staging,
-        TargetTable table,
-        List<String> columns,
-        List<String> key,
-        TableOptions options)
-        implements ModeStatements.Syntax {
+/** The statements that move the staged rows to the target. */
+record TableStatements(TargetTable table, TableShape shape) implements ModeStatements.Syntax {
 
-    /** Returns the condition that a row is in the partition to replace. */
-    static Optional<String> partition(TableOptions options) {
-        return options.where().stream()
-                .map(it -> Sql.name(it.column()) + " = " + Sql.text(it.value()))
-                .reduce((one, other) -> one + " AND " + other);
-    }
-
-    /** Returns the SQL of merge and history for the target, or for a subquery in its place. */
-    ModeStatements modes(String target, boolean kept) {
-        return new ModeStatements(
-                this,
-                target,
-                staging.sql(),
-                kept ? Optional.of(staging.kept().sql()) : Optional.empty(),
-                columns,
-                key,
-                options);
-    }
-
-    /** Returns the FROM and WHERE clauses for the rows that replace removes. */
-    String replaced() {
-        return "FROM "
-                + staging.target().sql()
-                + partition(options).map(it -> " WHERE " + it).orElse("");
-    }
-
-    /** Deletes the replaced rows. With TRUNCATE, older snapshots would see an empty table. */
-    CheckedWrite clear(long rows) {
-        return options.mode() == Mode.REPLACE
-                ? CheckedWrite.of("DELETE " + replaced(), rows, "SELECT count(*) " + replaced())
-                : CheckedWrite.NONE;
+    @Override
+    public String partition() {
+        return shape.options().where().stream()
+                .map(it -> " AND " + Sql.name(it.column()) + " = " + Sql.text(it.value()))
+                .collect(Collectors.joining("", "true", ""));
     }
 
     /** Appends the staged rows or, with a key, upserts them. */
-    CheckedWrite insertAll(long rows) {
-        ModeStatements modes = modes(staging.target().sql(), false);
-        String select = "SELECT ROW(" + Sql.names(columns) + ")::text FROM ";
-        String unwritten =
-                !key.isEmpty() && columns.containsAll(key)
-                        ? modes.countUnwritten()
-                        : "SELECT count(*) FROM (%s EXCEPT ALL %s) r"
-                                .formatted(select + staging.sql(), select + staging.target().sql());
-        return CheckedWrite.of(staging.insert(columns, key, modes.values()), rows, unwritten);
+    static CheckedWrite insertAll(ModeStatements modes, long rows) {
+        String names = Sql.names(modes.columns());
+        String insert =
+                "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s"
+                        .formatted(modes.target(), names, names, modes.staging());
+        if (!modes.key().isEmpty()) {
+            StringJoiner action =
+                    new StringJoiner(", ", "UPDATE SET ", "").setEmptyValue("NOTHING");
+            modes.values().forEach(it -> action.add(Sql.name(it) + " = excluded." + Sql.name(it)));
+            insert += " ON CONFLICT (" + Sql.names(modes.key()) + ") DO " + action;
+        }
+        return new CheckedWrite(
+                List.of(insert),
+                (on, counts) -> counts.getFirst() == rows ? 0 : unwritten(on, modes));
+    }
+
+    private static long unwritten(Connection connection, ModeStatements modes) throws SQLException {
+        if (!modes.key().isEmpty() && modes.columns().containsAll(modes.key())) {
+            return Connections.count(connection, modes.countUnwritten());
+        }
+        // An equal row from an earlier transaction is no evidence of an append.
+        String withoutXmin = "SELECT FROM pg_class WHERE relkind NOT IN ('r', 'p') AND oid IN ";
+        boolean recent =
+                modes.key().isEmpty()
+                        && !Connections.any(connection, withoutXmin + Sql.tree(modes.target()));
+        String select = "SELECT ROW(" + Sql.names(modes.columns()) + ")::text FROM ";
+        String written = select + modes.target() + (recent ? " WHERE age(xmin) <= 0" : "");
+        return Connections.count(
+                connection,
+                "SELECT count(*) FROM ("
+                        + select
+                        + modes.staging()
+                        + " EXCEPT ALL "
+                        + written
+                        + ") r");
     }
 
     /** Returns the statements that a commit runs if no key is missing. */
-    List<String> all() {
-        return options.followsDeletes()
-                ? modes(staging.target().sql(), false).writes().stream()
-                        .map(ModeStatements.Step::sql)
-                        .toList()
-                : Stream.of(clear(0), insertAll(0))
-                        .flatMap(it -> it.statements().stream())
-                        .toList();
+    static List<String> all(ModeStatements modes) {
+        return switch (modes.options().mode()) {
+            case MERGE, HISTORY -> modes.writes().stream().map(ModeStatements.Step::sql).toList();
+            case APPEND, UPSERT -> insertAll(modes, 0).statements();
+            case REPLACE ->
+                    List.of(modes.deleteReplaced(), insertAll(modes, 0).statements().getFirst());
+        };
     }
 
     @Override
     public boolean lenient(String column) {
-        return table.lenient().contains(column);
+        return table.has(column, Trait.LENIENT);
     }
 
     @Override
@@ -93,7 +84,7 @@ record TableStatements(
     /** Unlike IS NOT DISTINCT FROM, a comparison of arrays allows a hash join. */
     @Override
     public String sameKey(String column, String one, String other) {
-        return table.nullsEqual(key) && !table.filled().contains(column)
+        return table.nullsEqual(shape.key()) && !table.has(column, Trait.NOT_NULL)
                 ? "ARRAY[%s] = ARRAY[%s]".formatted(cast(one, column), cast(other, column))
                 : "%1$s.%3$s = %2$s.%3$s".formatted(one, other, name(column));
     }
@@ -110,7 +101,7 @@ record TableStatements(
 
     /** The target's column may have been widened since the rows were staged. */
     private String cast(String alias, String column) {
-        return alias + "." + name(column) + "::" + table.types().get(column);
+        return alias + "." + name(column) + "::" + table.type(column);
     }
 
     @Override

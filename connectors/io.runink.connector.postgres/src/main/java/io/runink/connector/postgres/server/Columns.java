@@ -1,5 +1,6 @@
 package io.runink.connector.postgres.server;
 
+import io.runink.relational.Column;
 import io.runink.relational.ContractTypes;
 import io.runink.relational.ValueKind;
 import java.sql.Connection;
@@ -8,20 +9,13 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A column of a table, view or query.
- *
- * @param type the server's type name, such as {@code int4}; for a domain, its base type
- * @param kind the type as a constant of {@link Types}
- * @param precision the precision of a {@code numeric}, or 0 if it is unconstrained
- * @param scale the digits after the decimal point; for times, the fractional digits of a second
- */
-public record Column(String name, String type, int kind, int precision, int scale) {
+/** Describes the columns of tables, views and queries. */
+public final class Columns {
+    private Columns() {}
 
     /** Returns the columns of a table or view, even if the user may read only some of them. */
     public static List<Column> ofTable(Connection connection, String table) throws SQLException {
@@ -45,7 +39,7 @@ public record Column(String name, String type, int kind, int precision, int scal
         List<Column> columns = new ArrayList<>();
         for (int i = 1; found != null && i <= found.getColumnCount(); i++) {
             columns.add(
-                    new Column(
+                    of(
                             found.getColumnLabel(i),
                             found.getColumnTypeName(i),
                             found.getColumnType(i),
@@ -55,30 +49,22 @@ public record Column(String name, String type, int kind, int precision, int scal
         return columns;
     }
 
-    /** Returns whether the column is an array or a composite type. */
-    public boolean nested() {
-        return kind == Types.ARRAY || kind == Types.STRUCT;
-    }
-
     /** Returns whether the type considers some different values equal, such as 1.0 and 1.00. */
-    public boolean lenient() {
-        return switch (type) {
+    public static boolean lenient(Column column) {
+        return switch (column.type()) {
             case "citext", "interval", "jsonb", "float4", "float8" -> true;
-            case "numeric" -> precision == 0;
+            case "numeric" -> column.precision() == 0;
             // The driver qualifies a type that is outside the search path.
-            default -> type.endsWith(".\"citext\"");
+            default -> column.type().endsWith(".\"citext\"");
         };
     }
 
-    /** Returns the type for display. */
-    public String described() {
-        return precision > 0 && type.equals("numeric")
-                ? "numeric(" + precision + "," + scale + ")"
-                : type;
+    public static Column of(String name, String type, int kind, int precision, int scale) {
+        String contractType = contractType(type, precision, scale);
+        return new Column(name, type, kind, precision, scale, false, form(type), contractType);
     }
 
-    /** Returns the narrowest contract type that represents all values, falling back to a string. */
-    public String contractType() {
+    private static String contractType(String type, int precision, int scale) {
         return switch (type) {
             case "bool" -> "boolean";
             case "int2", "smallserial" -> "int16";
@@ -94,8 +80,7 @@ public record Column(String name, String type, int kind, int precision, int scal
         };
     }
 
-    /** Returns the kind of its values. */
-    public ValueKind form() {
+    private static ValueKind form(String type) {
         return switch (type) {
             case "text", "varchar", "bpchar", "citext" -> ValueKind.TEXT;
             case "bool" -> ValueKind.BOOLEAN;

@@ -1,6 +1,6 @@
-package io.runink.connector.postgres.read;
+package io.runink.connector.postgres.server;
 
-import io.runink.connector.postgres.server.PostgresError;
+import io.runink.api.error.Problem;
 import io.runink.relational.Connections;
 import io.runink.spi.connector.SourceContext;
 import java.sql.Connection;
@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 
 /** Detects that row-level security may hide rows from the user. */
-final class RowSecurity {
+public final class RowSecurity {
 
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
@@ -19,7 +19,7 @@ final class RowSecurity {
      * rejects the statement. Any other missing privilege also fails the read itself. Tables that a
      * function reads while it is executed are not detected.
      */
-    static boolean applies(Connection connection, String from) throws SQLException {
+    public static boolean applies(Connection connection, String from) throws SQLException {
         Savepoint before = connection.setSavepoint();
         boolean applies = false;
         try {
@@ -36,11 +36,17 @@ final class RowSecurity {
         return applies;
     }
 
-    static void report(SourceContext context) {
+    public static void report(SourceContext context) {
         context.columns()
                 .incomplete(
                         PostgresError.ROW_SECURITY.problem(
                                 "row-level security applies to the user of '" + context.uri() + "'",
                                 "to read all rows, connect as a user that has BYPASSRLS"));
+    }
+
+    public static Problem ofTarget(DatasetUri target) {
+        return PostgresError.ROW_SECURITY.problem(
+                "row-level security may hide rows of '" + target + "', which the sink then keeps",
+                "to remove all outdated rows, connect as a user that has BYPASSRLS");
     }
 }
