@@ -87,7 +87,7 @@
                 <data>
                   <src>${installed}</src>
                   <type>directory</type>
-                  <excludes>${executables},lib/*.aot,lib/help/**,lib/prepared,lib/begun,lib/trained,lib/training/**</excludes>
+                  <excludes>${executables},lib/*.aot,lib/help/**,lib/prepared,lib/plugin-digests.txt,lib/begun,lib/trained,lib/training/**</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>${folder}</prefix>

@@ -21,6 +21,7 @@
         <exclude>lib/help/**</exclude>
         <exclude>lib/prepared</exclude>
         <exclude>lib/begun</exclude>
+        <exclude>lib/plugin-digests.txt</exclude>
         <exclude>lib/trained</exclude>
       </excludes>
     </fileSet>

@@ -64,6 +64,11 @@ public record PluginJar(
      * @param named the name that the user specified
      */
     public static PluginJar read(Path file, String named) {
+        return read(file, named, null);
+    }
+
+    /** Like {@link #read(Path, String)}, but hashes the jar only if its digest is not known. */
+    public static PluginJar read(Path file, String named, @Nullable String known) {
         Manifest manifest;
         String sha256;
         try {
@@ -72,7 +77,7 @@ public record PluginJar(
                 throw new IOException(size + " bytes exceed the limit of " + BYTES_MAX);
             }
             manifest = manifest(file);
-            sha256 = digest(file);
+            sha256 = known == null ? digest(file) : known;
         } catch (IOException | SecurityException e) {
             throw unreadable(named, e);
         }

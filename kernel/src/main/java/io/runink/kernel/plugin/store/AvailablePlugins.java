@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,17 +72,18 @@ public final class AvailablePlugins {
 
     /** Returns the jars that are plugins, and logs the others. */
     static List<PluginJar> readable(List<Path> jars) {
-        return jars.stream().flatMap(it -> readable(it, it.toString()).stream()).toList();
+        return jars.stream().flatMap(it -> readable(it, it.toString(), null).stream()).toList();
     }
 
     /**
      * Reads a jar, or logs why it is not a plugin.
      *
      * @param named the name that the user specified
+     * @param known its digest, or null to compute it
      */
-    static Optional<PluginJar> readable(Path jar, String named) {
+    static Optional<PluginJar> readable(Path jar, String named, @Nullable String known) {
         try {
-            return Optional.of(PluginJar.read(jar, named));
+            return Optional.of(PluginJar.read(jar, named, known));
         } catch (RuninkException e) {
             LOG.warn("skipping plugin {}: {}", named, e.getMessage());
             return Optional.empty();
@@ -97,7 +99,14 @@ public final class AvailablePlugins {
         List<String> now = jars.stream().map(PluginStore::change).toList();
         // A jar that could not be read is tried again, because the cause may be temporary.
         if (!now.equals(state) || bundled.size() < jars.size()) {
-            bundled = readable(jars).stream().map(PluginJar::plugin).sorted(ORDER).toList();
+            DigestCache digests = DigestCache.ofCatalogue(catalogue);
+            bundled =
+                    jars.stream()
+                            .flatMap(it ->
+                                    readable(it, it.toString(), digests.recorded(it)).stream())
+                            .map(PluginJar::plugin)
+                            .sorted(ORDER)
+                            .toList();
             state = now;
         }
         return bundled;

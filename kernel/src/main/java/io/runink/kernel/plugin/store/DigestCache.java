@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the SHA-256 of jars until a file changes. The JVM of a short command has no SHA-256
@@ -36,6 +37,21 @@ final class DigestCache {
                                         words -> new Entry(words[1], words[0]),
                                         (first, _) -> first,
                                         HashMap::new));
+    }
+
+    /** Returns the digests that {@code bin/prepare} has recorded for a catalog. Never save them. */
+    static DigestCache ofCatalogue(Path catalogue) {
+        return new DigestCache(catalogue.resolveSibling("plugin-digests.txt"));
+    }
+
+    /** Returns the stored digest of a jar, or null if there is none for its current state. */
+    @Nullable String recorded(Path jar) {
+        Entry known = before.get(jar);
+        try {
+            return known != null && known.state().equals(state(jar)) ? known.sha256() : null;
+        } catch (IOException e) {
+            return null;
+        }
     }
 
     /** Returns the hex SHA-256 of a jar. */

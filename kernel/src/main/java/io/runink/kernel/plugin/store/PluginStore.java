@@ -214,11 +214,20 @@ public final class PluginStore {
         if (changes.equals(before) && !installations.all().isEmpty()) {
             return;
         }
+        DigestCache prepared = DigestCache.ofCatalogue(catalogue);
         for (Path jar : jars) {
             // Hash only the copy, not the original as well.
             Path copy = copy(jar);
             try {
-                AvailablePlugins.readable(copy, jar.toString()).ifPresent(this::offer);
+                // Checked after the copy, so that it also covers a change during the copy.
+                Optional<PluginJar> read =
+                        AvailablePlugins.readable(copy, jar.toString(), prepared.recorded(jar));
+                if (read.isPresent() && changes.contains(change(jar))) {
+                    digests.put(jar, read.get().sha256());
+                }
+                read.ifPresent(this::offer);
+            } catch (IOException e) {
+                throw failed(jar, e);
             } finally {
                 delete(copy);
             }

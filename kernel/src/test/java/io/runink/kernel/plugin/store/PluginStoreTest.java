@@ -129,6 +129,28 @@ final class PluginStoreTest {
     }
 
     @Test
+    void aPreparedDigestIsUsedUntilItsJarChanges() throws IOException {
+        catalogue("acme.a", "1.0.0");
+        follow();
+        assertThat(store.installed()).hasSize(1);
+        Path jar = offered.resolve("acme.a.jar");
+        String marker = "0".repeat(64);
+        Files.writeString(
+                folder.resolve("plugin-digests.txt"),
+                Files.readString(folder.resolve("home/plugins/digests.txt"))
+                        .replace(PluginJar.digest(jar), marker));
+        AvailablePlugins available =
+                new AvailablePlugins(offered, folder.resolve("none"), List::of);
+        assertThat(available.ofCatalogue().getFirst().sha256()).isEqualTo(marker);
+
+        catalogue("acme.a", "1.1.0.with-another-size");
+        follow();
+
+        assertThat(available.ofCatalogue().getFirst().sha256()).isEqualTo(PluginJar.digest(jar));
+        assertThat(store.installations().of("acme.a").current()).contains(PluginJar.digest(jar));
+    }
+
+    @Test
     void fillsAHomeThatLostItsNotes() throws IOException {
         catalogue("acme.a", "1.0.0");
         follow();
