@@ -160,12 +160,24 @@ public final class Connections {
         return values;
     }
 
-    /** Closes a connection in any state. The server rolls back its transaction. */
+    /** Closes a connection in any state. Only for Oracle, that does not imply a rollback. */
     public static void close(Connection connection) {
         try {
             connection.close();
         } catch (SQLException e) {
             // The connection is already closed.
+        }
+    }
+
+    /** Rolls back and closes, because Oracle's driver commits when it is closed. */
+    public static void discard(Connection connection) {
+        try {
+            if (!connection.getAutoCommit()) {
+                connection.rollback();
+            }
+            close(connection);
+        } catch (SQLException e) {
+            abort(connection);
         }
     }
 

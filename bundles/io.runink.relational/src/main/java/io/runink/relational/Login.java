@@ -41,7 +41,7 @@ public interface Login {
         } catch (SQLException e) {
             throw address().failure(e);
         } finally {
-            Connections.close(connection);
+            Connections.discard(connection);
         }
     }
 

@@ -1,8 +1,11 @@
 package io.runink.relational;
 
 import io.runink.api.error.RuninkException;
+import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A classified error. The server's own message is omitted, because it may contain row values.
@@ -88,5 +91,14 @@ public record ServerFailure(FailureKind kind, String code, String rejection) {
                                     "exclude such rows with WHERE"));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns the column that a text names first in one of the formats, or an empty string. */
+    public static String firstNamed(String text, Collection<String> columns, String... formats) {
+        TreeMap<Integer, String> found = new TreeMap<>(Map.of(text.length(), ""));
+        for (String format : formats) {
+            columns.forEach(it -> found.putIfAbsent(text.indexOf(format.formatted(it)), it));
+        }
+        return found.ceilingEntry(0).getValue();
     }
 }

@@ -70,7 +70,18 @@ public record SinkErrors(TableUri table) {
                 .exception(
                         "several rows of this run have the same value in the key %s of %s%s"
                                 .formatted(quoted(key), table.place(), detail),
-                        "keep one row for each key with the step 'deduplicate', or reject duplicates"
-                                + " with @Unique in the contract");
+                        "keep one row for each key with the step 'deduplicate', or reject"
+                                + " duplicates with @Unique in the contract");
+    }
+
+    public RuninkException skipped(long skipped) {
+        return SqlError.ROWS_SKIPPED.at(
+                table,
+                "a row-level security policy, trigger or rule of %s skipped "
+                        + (skipped == 1 ? "1 row" : skipped + " rows")
+                        + ", and the sink does not have skipped-rows=\"allow\","
+                        + " so the transaction was rolled back",
+                "let the user change all rows; if rows are skipped on purpose, discard the"
+                        + " run and add skipped-rows=\"allow\" to the sink");
     }
 }

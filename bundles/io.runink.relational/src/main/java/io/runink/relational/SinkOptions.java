@@ -2,6 +2,7 @@ package io.runink.relational;
 
 import io.runink.spi.connector.SinkContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The options of a sink that writes a table. */
@@ -31,19 +32,15 @@ public final class SinkOptions {
 
     /** Returns the specified mode, which only an empty table may omit. */
     public static Optional<Mode> mode(SinkContext context) {
-        return context.option("mode")
-                .map(it ->
-                        switch (it) {
-                            case "upsert" -> Mode.UPSERT;
-                            case "replace" -> Mode.REPLACE;
-                            case "merge" -> Mode.MERGE;
-                            case "history" -> Mode.HISTORY;
-                            default -> Mode.APPEND;
-                        });
+        return context.option("mode").map(it -> Mode.valueOf(it.toUpperCase(Locale.ROOT)));
     }
 
     /** Returns the specified upsert key, or an empty list. */
     public static List<String> key(SinkContext context) {
         return context.options().getOrDefault("key", List.of());
+    }
+
+    public static boolean maySkip(SinkContext context) {
+        return context.option("skipped-rows").filter("allow"::equals).isPresent();
     }
 }

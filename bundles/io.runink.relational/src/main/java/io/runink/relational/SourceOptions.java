@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Source options other than those for connecting. */
 public final class SourceOptions {
@@ -54,6 +55,22 @@ public final class SourceOptions {
                     "specify a table in the URI, or only the database and a query");
         }
         return query;
+    }
+
+    /** Wraps the only statement of a query file as a subquery, ignoring mere comments. */
+    public static String subquery(Stream<String> statements, TableUri uri) {
+        List<String> all =
+                statements
+                        .filter(it -> !it.replaceAll("(?s)--[^\n]*|/\\*.*?\\*/", "").isBlank())
+                        .toList();
+        if (all.size() != 1) {
+            throw SqlError.QUERY.at(
+                    uri,
+                    "the query of %s has " + all.size() + " statements, expected one SELECT",
+                    "keep one statement, and move the others into a view");
+        }
+        // The last line may end with a comment.
+        return "(" + all.getFirst() + "\n)";
     }
 
     /** Finds the column of {@code since}; empty if every run reads all rows. */

@@ -1,5 +1,6 @@
 package io.runink.relational.commit;
 
+import io.runink.api.barn.BarnCluster.Member;
 import io.runink.relational.Connections;
 import io.runink.relational.Login;
 import io.runink.spi.connector.SinkContext;
@@ -8,6 +9,12 @@ import io.runink.spi.connector.TwoPhaseWriter.Review;
 import io.runink.spi.group.SinkGroup;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
@@ -39,11 +46,20 @@ public interface SinkDialect extends SinkGroup {
 
     Connection connect(SinkContext context);
 
-    /** Takes back a connection whose transaction has ended. */
-    default void release(SinkContext context, Connection connection) {
-        Connections.close(connection);
+    /** Takes back a connection, which is idle unless the writer has failed. */
+    default void release(SinkContext context, Connection connection, boolean idle) {
+        Connections.discard(connection);
     }
 
     /** Checks the target before the first row, and creates the staging table. */
     Loader begin(StagingWriter sink, Schema rows) throws SQLException;
+
+    /** Groups members by a property of their logins, in order. */
+    default Collection<List<Member>> partition(List<Member> members, Function<Login, Object> key) {
+        Map<Object, List<Member>> all = new LinkedHashMap<>();
+        for (Member it : members) {
+            all.computeIfAbsent(key.apply(login(it.context())), _ -> new ArrayList<>()).add(it);
+        }
+        return all.values();
+    }
 }

@@ -4,6 +4,7 @@ import io.runink.api.error.ErrorCode;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
 import io.runink.relational.TableUri;
@@ -70,10 +71,8 @@ public abstract class StagedTable {
     /** Calls {@link #planMerge}, {@link #planInsert} or {@link #planNothing}. */
     protected abstract void plan(Connection connection) throws SQLException;
 
-    /** Returns whether the server may skip rows without failing the commit. */
-    protected boolean maySkip(Connection connection) throws SQLException {
-        return context().option("skipped-rows").filter("allow"::equals).isPresent();
-    }
+    /** Returns whether 1.0.0 or an earlier version, which accepts skipped rows, has staged. */
+    protected abstract boolean unchecked(Connection connection) throws SQLException;
 
     /** The later checks compare the target with the staging table, so they rely on its rows. */
     final void requireStaged(Connection connection) throws SQLException {
@@ -83,7 +82,8 @@ public abstract class StagedTable {
                 throw address().errors().stagingMissing(it.sql());
             }
         }
-        rows = staging.count(connection);
+        // A database without transactional DDL is inspected twice.
+        rows = rows > 0 ? rows : staging.count(connection);
         if (rows != preparedRows(connection).orElse(rows)) {
             throw address().errors().stagingMissing(staging.sql());
         }
@@ -176,15 +176,8 @@ public abstract class StagedTable {
             counts.forEach(this::deletes);
         }
         long skipped = write(phase).evidence().skipped(connection, counts);
-        if (skipped > 0 && !maySkip(connection)) {
-            throw SqlError.ROWS_SKIPPED.at(
-                    address(),
-                    "a row-level security policy, trigger or rule of %s skipped "
-                            + (skipped == 1 ? "1 row" : skipped + " rows")
-                            + ", and the sink does not have skipped-rows=\"allow\","
-                            + " so the transaction was rolled back",
-                    "let the user change all rows; if rows are skipped on purpose, discard the"
-                            + " run and add skipped-rows=\"allow\" to the sink");
+        if (skipped > 0 && !SinkOptions.maySkip(context) && !unchecked(connection)) {
+            throw address().errors().skipped(skipped);
         }
     }
 }

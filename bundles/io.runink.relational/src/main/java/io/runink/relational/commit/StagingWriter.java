@@ -77,9 +77,9 @@ public final class StagingWriter implements TwoPhaseWriter {
     }
 
     /** Gives up the connection, because a slice may have hundreds of sinks. */
-    public void release() {
+    public void release(boolean idle) {
         if (held != null) {
-            dialect.release(context, held);
+            dialect.release(context, held, idle);
             held = null;
         }
     }
@@ -141,7 +141,7 @@ public final class StagingWriter implements TwoPhaseWriter {
         try {
             String state = loader().prepare(staged);
             prepared = true;
-            release();
+            release(true);
             return state;
         } catch (SQLException e) {
             throw failure(e);
@@ -161,7 +161,7 @@ public final class StagingWriter implements TwoPhaseWriter {
     public Review review(String state, Coverage coverage) {
         try {
             Review review = loader().review(state, coverage);
-            release();
+            release(true);
             return review;
         } catch (SQLException e) {
             throw failure(e);
@@ -181,10 +181,7 @@ public final class StagingWriter implements TwoPhaseWriter {
 
     @Override
     public void close() {
-        if (held != null) {
-            Connections.close(held);
-            held = null;
-        }
+        release(false);
         if (loader != null && !prepared) {
             loader.abandon();
         }

@@ -124,13 +124,10 @@ public record SchemaPlan(List<Change> changes, List<Change> conflicts) {
                     .ifPresent(it -> matched.put(column.name(), it));
         }
         for (TableColumn column : shape.all()) {
-            if (!matched.containsKey(column.name())) {
-                earlier(column, unused)
-                        .ifPresent(it -> {
-                            matched.put(column.name(), it);
-                            unused.remove(it.name());
-                            allowed.add(new Rename(it.name(), column.name()));
-                        });
+            Existing old = earlier(column, unused).orElse(null);
+            if (old != null && matched.putIfAbsent(column.name(), old) == null) {
+                unused.remove(old.name());
+                allowed.add(new Rename(old.name(), column.name()));
             }
         }
         return matched;

@@ -10,10 +10,4 @@ import java.util.List;
  * @param required whether no written row has a null in it
  * @param was the earlier names
  */
-public record TableColumn(String name, DataType type, boolean required, List<String> was) {
-
-    /** Returns a copy with another name. */
-    public TableColumn named(String other) {
-        return new TableColumn(other, type, required, was);
-    }
-}
+public record TableColumn(String name, DataType type, boolean required, List<String> was) {}

@@ -53,7 +53,10 @@ public record TablePlan(TargetTable table, TableShape shape, SchemaPlan schema) 
             return new TablePlan(table, TableShape.named(names, key, options));
         }
         ErrorCode invalid = table.address().code(SqlError.OPTION);
-        TableShape shape = TableShape.of(contract, options, table.names(), invalid);
+        TableShape shape =
+                options.counted()
+                        ? TableShape.of(contract, options, table.names(), invalid)
+                        : TableShape.named(names, options.key(), options).keyedBy(contract.key());
         TablePlan draft = new TablePlan(table, shape);
         if (!table.exists() && options.schema() == SchemaPolicy.CHECK) {
             throw draft.missing(rows, rules);
@@ -166,27 +169,35 @@ public record TablePlan(TargetTable table, TableShape shape, SchemaPlan schema) 
                     "%s requires values for " + needed + ", which the contract lacks",
                     "add them to the contract, or give the columns a DEFAULT");
         }
-        fields.forEach((name, field) -> require(field, table.column(name), rules));
-        List<UniqueKey> unversioned = table.keysWithin(shape.names());
+        requireWritable();
+        for (Map.Entry<String, Field> it : fields.entrySet()) {
+            Column column = table.column(it.getKey());
+            if (!rules.stores(it.getValue(), column)) {
+                String type = rules.sqlType(it.getValue(), false);
+                throw address.errors().typeUnfit(it.getKey(), column.described(), type);
+            }
+        }
+    }
+
+    /** Rejects computed columns, and the keys of a history that do not include the period. */
+    public void requireWritable() {
+        TableUri address = table.address();
+        List<String> written = shape.names().stream().map(schema::before).toList();
+        for (String name : written) {
+            if (table.has(name, Trait.COMPUTED)) {
+                throw SqlError.TYPE_UNFIT.at(
+                        address,
+                        "in %s, column '" + name + "' is computed by the database",
+                        "remove it from the contract, because it cannot be written");
+            }
+        }
+        List<UniqueKey> unversioned = table.keysWithin(written);
         if (shape.options().mode() == Mode.HISTORY && !unversioned.isEmpty()) {
             String key = unversioned.getFirst().name();
             throw SqlError.HISTORY_KEY.at(
                     address,
                     "in %s, the unique key '" + key + "' does not allow several versions of a row",
                     "drop it, or add valid_from to it");
-        }
-    }
-
-    private void require(Field field, Column column, ColumnRules rules) {
-        if (table.has(column.name(), Trait.COMPUTED)) {
-            throw SqlError.TYPE_UNFIT.at(
-                    table.address(),
-                    "in %s, column '" + column.name() + "' is computed by the database",
-                    "remove it from the contract, because it cannot be written");
-        }
-        if (!rules.stores(field, column)) {
-            String needed = rules.sqlType(field, false);
-            throw table.address().errors().typeUnfit(column.name(), column.described(), needed);
         }
     }
 }

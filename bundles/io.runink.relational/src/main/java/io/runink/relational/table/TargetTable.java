@@ -6,7 +6,6 @@ import io.runink.relational.TableUri;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -53,11 +52,19 @@ public record TargetTable(
     }
 
     public Column column(String name) {
-        return Objects.requireNonNull(columns.get(name), name).column();
+        return attribute(name).column();
     }
 
     public String type(String name) {
-        return Objects.requireNonNull(columns.get(name), name).type();
+        return attribute(name).type();
+    }
+
+    /** A column can be dropped while a run is held. */
+    private Attribute attribute(String name) {
+        if (!columns.containsKey(name)) {
+            throw address.errors().columnsMissing(List.of(name), "restore it, or discard the run");
+        }
+        return columns.get(name);
     }
 
     public boolean has(String name, Trait trait) {

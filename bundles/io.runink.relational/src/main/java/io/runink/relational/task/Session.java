@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Runs statements on one connection at a time, and cancels them on request. */
@@ -154,18 +155,9 @@ final class Session implements AutoCloseable {
                         place, reason + "; " + consequence, "repeat it with 'runi runs retry'");
     }
 
-    /** Rolls back explicitly, because Oracle's driver commits when it is closed. */
     @Override
     public void close() {
-        Connection open = connection;
+        Optional.ofNullable(connection).ifPresent(Connections::discard);
         connection = null;
-        if (open != null) {
-            try {
-                open.rollback();
-            } catch (SQLException e) {
-                // The connection is lost, or in auto-commit mode.
-            }
-            Connections.close(open);
-        }
     }
 }

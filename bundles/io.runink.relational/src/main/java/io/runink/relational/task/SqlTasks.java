@@ -1,5 +1,6 @@
 package io.runink.relational.task;
 
+import io.runink.relational.TableUri;
 import io.runink.spi.task.Task;
 import io.runink.spi.task.TaskContext;
 import java.util.List;
@@ -44,5 +45,12 @@ public final class SqlTasks {
         return wait
                 ? new QueryWait(context, database, statements)
                 : new ScriptTask(context, database, statements);
+    }
+
+    public static void requireDatabase(TableUri address) {
+        if (address.hasTable()) {
+            throw ScriptError.INVALID.exception(
+                    address.place() + " specifies a table", "end 'on' with the database");
+        }
     }
 }

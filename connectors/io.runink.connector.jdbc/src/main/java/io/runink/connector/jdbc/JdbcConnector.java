@@ -33,7 +33,7 @@ abstract class JdbcConnector implements TaskConnector {
                     + " exactly once, even if the commit is retried.";
 
     private final String scheme;
-    private final Dialect dialect;
+    final Dialect dialect;
 
     JdbcConnector(String scheme, Dialect dialect) {
         this.scheme = scheme;

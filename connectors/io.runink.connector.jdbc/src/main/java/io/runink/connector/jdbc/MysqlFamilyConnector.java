@@ -19,11 +19,8 @@ import java.util.Optional;
 abstract class MysqlFamilyConnector extends JdbcConnector
         implements GroupConnector, ErasingConnector {
 
-    private final Dialect dialect;
-
     MysqlFamilyConnector(String scheme, Dialect dialect) {
         super(scheme, dialect);
-        this.dialect = dialect;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.runink.connector.jdbc.dialect.OracleDialect;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.dialect.SqlServerDialect;
 import io.runink.connector.jdbc.dialect.Statements;
+import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,14 +67,23 @@ public record CompatibleServer(String name, String mode, int port, Dialect diale
                         SqlServerDialect.SQL_SERVER,
                         List.of(IN_UTC),
                         Map.of(
-                                Sql.HOLD, "",
-                                Sql.REPLICA, REPLICA,
-                                Sql.LIKE, OracleDialect.ORACLE.statements().get(Sql.LIKE),
-                                Sql.NUMBERED, "",
-                                Sql.SCHEMAS, "SELECT 'PUBLIC'",
-                                Sql.SIZES, "SELECT 'orders', 2, 99 WHERE ? = 'PUBLIC'",
+                                Sql.HOLD,
+                                "",
+                                Sql.REPLICA,
+                                REPLICA,
+                                Sql.LIKE,
+                                OracleDialect.ORACLE.statements().get(Sql.LIKE),
+                                Sql.NUMBERED,
+                                "",
+                                Sql.INSTEAD_OF,
+                                "SELECT 1 WHERE ? LIKE '%diverted%'",
+                                Sql.SCHEMAS,
+                                "SELECT 'PUBLIC'",
+                                Sql.SIZES,
+                                "SELECT 'orders', 2, 99 WHERE ? = 'PUBLIC'",
                                 // One that has a column in an encoding of its own.
-                                Sql.ENCODINGS, "SELECT 'western', 'windows-1252'"),
+                                Sql.ENCODINGS,
+                                "SELECT 'western', 'windows-1252'"),
                         Map.of(
                                 "integer", "int",
                                 "character varying", "nvarchar",
@@ -249,5 +259,16 @@ public record CompatibleServer(String name, String mode, int port, Dialect diale
 
     String address(String scheme, String table) {
         return scheme + "://127.0.0.1:" + port + "/" + name + "/" + table;
+    }
+
+    /** A trigger that removes the row with the ID 2 from the table {@code diverted}. */
+    public static final class Diversion implements org.h2.api.Trigger {
+        public Diversion() {}
+
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after)
+                throws SQLException {
+            Connections.run(connection, "DELETE FROM diverted WHERE id = 2");
+        }
     }
 }

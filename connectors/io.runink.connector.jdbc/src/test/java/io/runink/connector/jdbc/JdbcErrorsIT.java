@@ -162,7 +162,7 @@ final class JdbcErrorsIT {
             fails(JdbcError.OPTION, "neither a table nor 'query'", reading(it, ""));
             fails(JdbcError.OPTION, "both a table and", reading(it, "closed", "query=SELECT 1"));
             fails(JdbcError.QUERY, "1064", reading(it, "", "query=SELEC 1"));
-            fails(JdbcError.QUERY, "several", reading(it, "", "query=SELECT 1; DROP TABLE a"));
+            fails(JdbcError.QUERY, "2 statements", reading(it, "", "query=SELECT 1; DROP TABLE a"));
             fails(JdbcError.COLUMN_MISSING, "'when'", reading(it, "closed", "since=when"));
             fails(
                     JdbcError.COLUMN_MISSING,

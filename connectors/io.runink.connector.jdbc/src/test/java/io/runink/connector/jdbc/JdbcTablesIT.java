@@ -645,6 +645,23 @@ final class JdbcTablesIT {
     }
 
     @Test
+    void aCommitFailsIfStagedRowsHaveDisappeared() throws Exception {
+        SERVER.execute("CREATE TABLE thinned (id int PRIMARY KEY)");
+        for (String mode : List.of("append", "merge")) {
+            SinkContext sink = sink("thinned", "mode=" + mode);
+            String prepared = prepare(CONNECTOR.writer(sink), keyed("id int32"), "1", "2");
+            SERVER.execute("DELETE FROM `runink_" + sink.run() + "` WHERE id = 2");
+
+            try (SinkCommitter committer = CONNECTOR.committer(sink)) {
+                assertThatThrownBy(() -> committer.commit(prepared, 1))
+                        .hasMessageContaining("RNK-JDBC-019");
+                committer.abort();
+            }
+        }
+        assertThat(SERVER.query("SELECT id FROM thinned")).isEmpty();
+    }
+
+    @Test
     void aCommitFailsIfTheTableDoesNotChangeAsPredicted() throws Exception {
         SERVER.execute(
                 "CREATE TABLE flagged_away (id int PRIMARY KEY, n int, gone boolean)",

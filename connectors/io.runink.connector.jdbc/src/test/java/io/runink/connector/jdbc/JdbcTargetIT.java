@@ -125,7 +125,7 @@ final class JdbcTargetIT {
         SERVER.execute("CREATE TABLE repeated (id int PRIMARY KEY, name text)");
         for (Datasets it : BOTH) {
             assertThatThrownBy(() -> load(it, "repeated", "mode=upsert", PAIRS, "1|a", "1|b"))
-                    .hasMessageContaining("the same key 'id'")
+                    .hasMessageContaining("the same value in the key 'id'")
                     .hasMessageContaining("deduplicate");
         }
     }

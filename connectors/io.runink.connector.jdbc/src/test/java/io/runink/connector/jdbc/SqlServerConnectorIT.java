@@ -132,7 +132,7 @@ final class SqlServerConnectorIT {
         refused("a check", PAIRS, List.of(row("1", "bah")));
         refused("as short as the column", PAIRS, List.of(row("1", "long")));
         refused("duplicates another row's value", PAIRS, List.of(row("5", "a")));
-        refused("the same key 'id'", PAIRS, List.of(row("1", "a"), row("1", "b")));
+        refused("the same value in the key 'id'", PAIRS, List.of(row("1", "a"), row("1", "b")));
         refused(
                 "letters that it has",
                 contract("id int32", "western string"),
@@ -186,5 +186,31 @@ final class SqlServerConnectorIT {
                                 datasets.sink("strict", "strict-1", "mode=append"), contract, rows))
                 .hasMessageContaining(JdbcError.VALUE_REFUSED.code())
                 .hasMessageContaining(reason);
+    }
+
+    /** Like an INSTEAD OF trigger, this one drops a row without changing the row count. */
+    @Test
+    void aTriggerCannotHideThatItSkipsRows() throws Exception {
+        server.execute(
+                "CREATE TABLE diverted (id int, name nvarchar(9))",
+                "INSERT INTO diverted VALUES (7, 'old'), (8, 'old')",
+                "CREATE TRIGGER divert AFTER INSERT ON diverted CALL '"
+                        + CompatibleServer.Diversion.class.getName()
+                        + "'");
+        datasets.write(
+                datasets.sink("diverted", "diverted-1", "mode=append"),
+                PAIRS,
+                1,
+                List.of(row("1", "a")));
+
+        assertThatThrownBy(() ->
+                        datasets.write(
+                                datasets.sink("diverted", "diverted-2", "mode=append"),
+                                PAIRS,
+                                2,
+                                List.of(row("2", "b"), row("3", "c"))))
+                .hasMessageContainingAll("RNK-JDBC-030", "skipped 1 row");
+        assertThat(server.query("SELECT id FROM diverted ORDER BY id"))
+                .containsExactly("1", "7", "8");
     }
 }

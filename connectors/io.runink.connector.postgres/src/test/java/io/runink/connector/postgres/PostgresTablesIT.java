@@ -555,9 +555,14 @@ final class PostgresTablesIT {
         assertThat(SERVER.query("SELECT v FROM price_lists")).containsExactly("{1.50,NULL}");
     }
 
-    @Test
-    void aCommitFailsIfStagedRowsHaveDisappeared() throws Exception {
-        SinkContext sink = Datasets.sink("thinned", "thinned", "mode=append", "schema=create");
+    @ParameterizedTest
+    @ValueSource(strings = {"create", "check"})
+    void aCommitFailsIfStagedRowsHaveDisappeared(String schema) throws Exception {
+        SERVER.execute("DROP TABLE IF EXISTS thinned");
+        if (schema.equals("check")) {
+            SERVER.execute("CREATE TABLE thinned (id text)");
+        }
+        SinkContext sink = Datasets.sink("thinned", "thinned", "mode=append", "schema=" + schema);
         String prepared = Datasets.prepare(sink, keyed("id string"), Datasets.rows("a", "b"));
         SERVER.execute("DELETE FROM runink_thinned WHERE id = 'b'");
 
@@ -566,6 +571,22 @@ final class PostgresTablesIT {
                     .hasMessageContaining("RNK-POSTGRES-019");
             committer.abort();
         }
-        assertThat(definition("thinned")).isEmpty();
+        assertThat(schema.equals("check") ? SERVER.query("TABLE thinned") : definition("thinned"))
+                .isEmpty();
+    }
+
+    @Test
+    void anEqualEarlierRowDoesNotHideASkippedOne() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE repeated AS SELECT 1 AS id",
+                "CREATE RULE once AS ON INSERT TO repeated WHERE NEW.id = 1 DO INSTEAD NOTHING");
+        SinkContext sink = Datasets.sink("repeated", "repeated", "mode=append");
+        String prepared = Datasets.prepare(sink, keyed("id int32"), Datasets.rows("1", "2"));
+
+        try (SinkCommitter committer = CONNECTOR.committer(sink)) {
+            assertThatThrownBy(() -> committer.commit(prepared, 1))
+                    .hasMessageContainingAll("RNK-POSTGRES-028", "skipped 1 row,");
+            committer.abort();
+        }
     }
 }

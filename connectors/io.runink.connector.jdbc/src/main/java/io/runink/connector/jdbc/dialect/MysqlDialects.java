@@ -58,16 +58,11 @@ public final class MysqlDialects {
                             entry(Sql.ZERO_DATE, "{column} = 0"),
                             entry(Sql.EXACT, "CAST({value} AS BINARY)"),
                             entry(
-                                    Sql.LIMITS,
+                                    Sql.COLUMNS,
                                     "SELECT column_name, COALESCE(character_maximum_length, 0),"
                                             + " IF(character_set_name LIKE 'utf8%',"
-                                            + " character_octet_length, 0), column_type"
-                                            + " FROM information_schema.columns"
-                                            + OF_TABLE),
-                            entry(
-                                    Sql.DEFAULTS,
-                                    "SELECT column_name, column_default"
-                                            + " FROM information_schema.columns"
+                                            + " character_octet_length, 0), column_type,"
+                                            + " column_default FROM information_schema.columns"
                                             + OF_TABLE),
                             entry(
                                     Sql.PARTITIONING,
@@ -98,12 +93,6 @@ public final class MysqlDialects {
                                     "SELECT table_name, table_rows, data_length + index_length"
                                             + " FROM information_schema.tables"
                                             + " WHERE table_schema = DATABASE()"),
-                            entry(
-                                    Sql.CHOICES,
-                                    "SELECT column_name, column_type"
-                                            + " FROM information_schema.columns"
-                                            + " WHERE table_schema = DATABASE() AND table_name = ?"
-                                            + " AND data_type = 'enum'"),
                             entry(
                                     Sql.CHECK,
                                     "SELECT check_clause FROM information_schema.check_constraints"

@@ -20,11 +20,10 @@ public enum Sql {
     EXACT,
     /**
      * Returns, for each column of the table given as a parameter, the name, the maximum length in
-     * characters and in UTF-8 bytes (or 0), and the type.
+     * characters and in UTF-8 bytes (or 0), the type, and the default.
      */
-    LIMITS,
-    /** Returns the name and default of each column of the table given as a parameter. */
-    DEFAULTS,
+    COLUMNS,
+
     /**
      * Returns the columns of the table given as a parameter whose default is an expression, if the
      * driver reports them as computed.
@@ -60,6 +59,8 @@ public enum Sql {
     UPDATE,
     /** Allows an INSERT into {@code {target}} to specify values for identity columns. */
     NUMBERED,
+    /** Returns a row if the table given as a parameter has an INSTEAD OF trigger. */
+    INSTEAD_OF,
     /** Returns a row if the table given as a parameter supports transactions. */
     TRANSACTIONAL,
     /** Returns the schemas that contain user tables, in databases that have schemas. */
@@ -68,11 +69,7 @@ public enum Sql {
      * Returns each table's name and estimated rows and bytes. The parameter, if any, is the schema.
      */
     SIZES,
-    /**
-     * Returns the name and definition, such as {@code enum('a','b')}, of each enum column of the
-     * table given as a parameter.
-     */
-    CHOICES,
+
     /** Returns the expression of the check constraint given as a parameter. */
     CHECK,
     /**

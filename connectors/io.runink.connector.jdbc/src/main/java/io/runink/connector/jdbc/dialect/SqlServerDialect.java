@@ -43,6 +43,7 @@ public final class SqlServerDialect {
                                             + " EXEC @held = sp_getapplock @Resource = '{name}',"
                                             + " @LockMode = 'Exclusive', @LockOwner = 'Session',"
                                             + " @LockTimeout = 60000;"
+                                            + " SET NOCOUNT OFF;"
                                             + " SELECT CASE WHEN @held >= 0 THEN 1 ELSE 0 END"),
                             // UNION ALL turns an identity column into a plain column.
                             entry(
@@ -51,6 +52,10 @@ public final class SqlServerDialect {
                                             + " UNION ALL"
                                             + " SELECT {columns} FROM {target} WHERE 1 = 0"),
                             entry(Sql.UPDATE, MergeStatement.TEXT + ";"),
+                            entry(
+                                    Sql.INSTEAD_OF,
+                                    "SELECT 1 FROM sys.triggers WHERE parent_id = OBJECT_ID(?)"
+                                            + " AND is_instead_of_trigger = 1 AND is_disabled = 0"),
                             entry(Sql.NUMBERED, "SET IDENTITY_INSERT {target} ON"),
                             entry(
                                     Sql.SCHEMAS,

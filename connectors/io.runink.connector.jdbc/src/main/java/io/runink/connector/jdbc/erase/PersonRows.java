@@ -129,8 +129,8 @@ public final class PersonRows implements MatchingRows {
     private long count(Connection connection, Filter filter, String period, String lock)
             throws SQLException {
         String select =
-                "SELECT count(*) FROM %s%s p WHERE %s%s"
-                        .formatted(address.sql(), period, filter.sql("p"), lock);
+                "SELECT count(*) FROM %s%s t WHERE %s%s"
+                        .formatted(address.sql(), period, filter.sql("t"), lock);
         return Long.parseLong(
                 Connections.ask(connection, select, filter.arguments()).orElseThrow());
     }
@@ -170,15 +170,15 @@ public final class PersonRows implements MatchingRows {
             throws SQLException {
         Dialect dialect = address.dialect();
         String select =
-                "SELECT 1 FROM %s p JOIN %s c ON %s WHERE %s"
+                "SELECT 1 FROM %s t JOIN %s s ON %s WHERE %s"
                         .formatted(
                                 address.sql(),
                                 key.child().sql(dialect),
-                                key.match(dialect),
-                                filter.sql("p"));
+                                key.match(address),
+                                filter.sql("t"));
         List<Object> arguments = new ArrayList<>(filter.arguments());
         if (key.child().is(address)) {
-            select += " AND " + filter.sql("c") + " IS NOT TRUE";
+            select += " AND " + filter.sql("s") + " IS NOT TRUE";
             arguments.addAll(filter.arguments());
         }
         return Connections.ask(connection, select, arguments).isPresent();
@@ -199,7 +199,7 @@ public final class PersonRows implements MatchingRows {
     }
 
     private long remove(Connection connection, Filter filter) throws SQLException {
-        String delete = "DELETE p FROM " + address.sql() + " p WHERE " + filter.sql("p");
+        String delete = "DELETE t FROM " + address.sql() + " t WHERE " + filter.sql("t");
         return Connections.update(connection, delete, filter.arguments());
     }
 

@@ -143,7 +143,7 @@ record CatalogEntries(Connection connection, DatasetUri address) {
         Map<String, Facts> facts = metadata.of(table);
         List<String> key = metadata.primaryKey(table);
         Collection<List<String>> unique = metadata.uniqueKeys(table).values();
-        Map<String, List<String>> choices = rows(Sql.CHOICES, table);
+        Map<String, List<String>> details = rows(Sql.COLUMNS, table);
         for (Column column : relation.columns()) {
             String name = column.name();
             Facts its = facts.get(name);
@@ -161,8 +161,8 @@ record CatalogEntries(Connection connection, DatasetUri address) {
                     && column.precision() <= LENGTH_MAX) {
                 row.put(Catalogue.LENGTH, Integer.toString(column.precision()));
             }
-            if (choices.containsKey(name)) {
-                row.put(Catalogue.VALUES, array(choices.get(name).getFirst()));
+            if (details.containsKey(name) && details.get(name).get(2).startsWith("enum(")) {
+                row.put(Catalogue.VALUES, array(details.get(name).get(2)));
             }
             into.put(name, row);
         }
@@ -184,12 +184,8 @@ record CatalogEntries(Connection connection, DatasetUri address) {
 
     /** Returns a statement's rows, keyed by the first column. Empty if the dialect omits it. */
     private Map<String, List<String>> rows(Sql purpose, String... parameters) throws SQLException {
-        String select = address.dialect().statements().get(purpose);
         Map<String, List<String>> rows = new HashMap<>();
-        if (select.isEmpty()) {
-            return rows;
-        }
-        Connections.rows(connection, select, parameters)
+        address.rows(connection, purpose, parameters)
                 .forEach(it -> rows.put(it.getFirst(), it.subList(1, it.size())));
         return rows;
     }

@@ -59,7 +59,7 @@ public final class GroupSnapshot implements SourceGroup {
             }
             Transactions.beginSnapshot(connection, dialect.statements());
             // A table that the transaction has used cannot be altered or truncated until it ends.
-            for (SourceContext member : members) {
+            for (SourceContext member : single ? List.<SourceContext>of() : members) {
                 address = DatasetUri.parse(member.uri(), dialect);
                 Relation.find(connection, address, member);
             }
@@ -138,19 +138,15 @@ public final class GroupSnapshot implements SourceGroup {
             }
             Relation relation = Relation.find(connection, address, member);
             new CatalogEntries(connection, address).reportUnread(member, read);
-            Selection selection = Selection.of(member, relation);
             reading = true;
             last =
                     new ResultReader(
-                            address,
                             connection,
-                            "SELECT %s FROM %s WHERE %s"
-                                    .formatted(
-                                            selection.sql(), relation.from(), filter.condition()),
-                            relation.arguments(),
-                            selection,
+                            relation,
+                            relation.select(member),
+                            filter.condition(),
+                            "",
                             JdbcConfiguration.of(member.configuration()).batchRows(),
-                            false,
                             whole -> reading = !whole);
             return last;
         } catch (SQLException e) {

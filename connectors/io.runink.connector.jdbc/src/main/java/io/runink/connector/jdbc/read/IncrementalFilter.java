@@ -120,10 +120,9 @@ record IncrementalFilter(String condition, String bookmark) {
                 "SELECT 1 FROM " + relation.from() + " WHERE " + String.join(" OR ", missing);
         if (!missing.isEmpty()
                 && Connections.ask(connection, select, relation.arguments()).isPresent()) {
-            throw JdbcError.OPTION.exception(
-                    "'"
-                            + context.uri()
-                            + "' has rows without a value, or with a zero date, in column '"
+            throw option(
+                    context,
+                    "has rows without a value, or with a zero date, in column '"
                             + column.name()
                             + "' of 'since'",
                     "set them to the current time, and declare the column NOT NULL with the"
@@ -136,8 +135,9 @@ record IncrementalFilter(String condition, String bookmark) {
         try {
             return TIME.format(Arguments.localTime(value.strip(), zone));
         } catch (DateTimeException e) {
-            throw JdbcError.OPTION.exception(
-                    "'" + context.uri() + "' has an invalid value of 'again-from', expected a time",
+            throw option(
+                    context,
+                    "has an invalid value of 'again-from', expected a time",
                     "specify it as 2026-01-31, '2026-01-31 09:30:00' or 2026-01-31T09:30:00Z");
         }
     }

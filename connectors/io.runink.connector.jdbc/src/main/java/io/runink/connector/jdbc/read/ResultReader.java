@@ -3,6 +3,8 @@ package io.runink.connector.jdbc.read;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.relational.Connections;
+import io.runink.relational.Selected;
+import io.runink.relational.ValueKind;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceReader;
 import java.sql.Connection;
@@ -10,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,25 +32,31 @@ final class ResultReader implements SourceReader {
     /**
      * Executes the query.
      *
-     * @param located whether the first column is the row's position; otherwise rows are counted
+     * @param key the column that gives a row's position; if it is empty, rows are counted
      * @param closed the callback that releases the connection; its argument is whether the
      *     connection can be reused
      */
     ResultReader(
-            DatasetUri address,
             Connection connection,
-            String select,
-            List<Object> arguments,
-            Selection selection,
+            Relation relation,
+            List<Selected<ValueKind>> selection,
+            String condition,
+            String key,
             int batchRows,
-            boolean located,
             Consumer<Boolean> closed)
             throws SQLException {
-        this.address = address;
+        this.address = relation.address();
         this.batchRows = batchRows;
         this.encoder = new RowEncoder(selection);
-        this.located = located;
+        this.located = !key.isEmpty();
         this.closed = closed;
+        List<String> values = new ArrayList<>(located ? List.of(key) : List.of());
+        selection.forEach(it -> values.add(it.sql()));
+        // Rows also count if no column matches.
+        String select = "SELECT " + (values.isEmpty() ? "1" : String.join(", ", values));
+        select += " FROM " + relation.from() + " WHERE " + condition;
+        select += located ? " ORDER BY " + key : "";
+        List<Object> arguments = relation.arguments();
         this.statement =
                 arguments.isEmpty()
                         ? connection.createStatement()

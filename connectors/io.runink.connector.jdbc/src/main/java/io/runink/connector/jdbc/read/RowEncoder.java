@@ -5,13 +5,15 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.runink.api.contract.DataType;
-import io.runink.connector.jdbc.read.Selection.Selected;
+import io.runink.relational.Selected;
+import io.runink.relational.ValueKind;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.contract.ValueText;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Adds JDBC rows to a batch, with values in the formats that contracts accept. */
@@ -20,10 +22,10 @@ final class RowEncoder {
     private static final int MICROS = 6;
     private static final Pattern MIDNIGHT = Pattern.compile(" 00:00:00(\\.0+)?$");
 
-    private final Selection selection;
+    private final List<Selected<ValueKind>> selection;
     private long bytes;
 
-    RowEncoder(Selection selection) {
+    RowEncoder(List<Selected<ValueKind>> selection) {
         this.selection = selection;
     }
 
@@ -40,7 +42,7 @@ final class RowEncoder {
     void add(ResultSet row, int first, long position, RowBatch batch) throws SQLException {
         batch.begin(position);
         int index = first;
-        for (Selected column : selection.columns()) {
+        for (Selected<ValueKind> column : selection) {
             switch (column.form()) {
                 case BYTES, PADDED_BYTES -> bytes(row.getBytes(index), column, batch);
                 default -> text(row.getString(index), column, batch);
@@ -51,7 +53,9 @@ final class RowEncoder {
     }
 
     private void bytes(
-            byte @org.jspecify.annotations.Nullable [] value, Selected column, RowBatch batch) {
+            byte @org.jspecify.annotations.Nullable [] value,
+            Selected<ValueKind> column,
+            RowBatch batch) {
         if (value != null) {
             byte[] base64 = Base64.getEncoder().encode(value);
             bytes += base64.length;
@@ -60,7 +64,9 @@ final class RowEncoder {
     }
 
     private void text(
-            @org.jspecify.annotations.Nullable String value, Selected column, RowBatch batch) {
+            @org.jspecify.annotations.Nullable String value,
+            Selected<ValueKind> column,
+            RowBatch batch) {
         if (value == null) {
             return;
         }
@@ -99,7 +105,7 @@ final class RowEncoder {
     /**
      * Truncates a time to microseconds, or to its date if it is midnight and a date is expected.
      */
-    private static String time(String value, Selected column) {
+    private static String time(String value, Selected<ValueKind> column) {
         String time = value.strip();
         if (column.wanted() == DataType.Kind.DATE && MIDNIGHT.matcher(time).find()) {
             return time.substring(0, time.indexOf(' '));
@@ -119,7 +125,7 @@ final class RowEncoder {
         };
     }
 
-    private void json(String value, Selected column, RowBatch batch) {
+    private void json(String value, Selected<ValueKind> column, RowBatch batch) {
         byte[] utf8 = encoded(value);
         if (column.wanted() == STRING) {
             batch.setText(column.place(), utf8, 0, utf8.length);

@@ -9,6 +9,8 @@ import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.Transactions;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
+import io.runink.relational.Selected;
+import io.runink.relational.ValueKind;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
@@ -47,7 +49,7 @@ public final class SharedSnapshot implements SplitSource {
     /** The relation to read, and its columns, filter and ranges. The lock is null in a task. */
     private record Plan(
             Relation relation,
-            Selection selection,
+            List<Selected<ValueKind>> selection,
             IncrementalFilter increment,
             KeyRanges ranges,
             @Nullable TableLock lock) {}
@@ -114,8 +116,7 @@ public final class SharedSnapshot implements SplitSource {
             long to = Long.parseLong(share.get(1));
             KeyRanges range = new KeyRanges(column, from, to, Math.max(1, to - from + 1));
             IncrementalFilter filter = new IncrementalFilter(share.get(2), "");
-            return Optional.of(
-                    new Plan(relation, Selection.of(context, relation), filter, range, null));
+            return Optional.of(new Plan(relation, relation.select(context), filter, range, null));
         }
         if (staysLocked(context)) {
             TableLock.requireEffective(first, address);
@@ -136,8 +137,7 @@ public final class SharedSnapshot implements SplitSource {
                 lock.release();
             }
         }
-        return ranges.map(
-                it -> new Plan(relation, Selection.of(context, relation), increment, it, lock));
+        return ranges.map(it -> new Plan(relation, relation.select(context), increment, it, lock));
     }
 
     private static void begin(DatasetUri table, String key, List<Connection> connections)
@@ -175,29 +175,16 @@ public final class SharedSnapshot implements SplitSource {
     public SourceReader open(int split) {
         // A source that reads its own splits has no tasks that need the lock.
         unlock();
-        String select =
-                "SELECT "
-                        + plan.ranges().key()
-                        + ", "
-                        + plan.selection().sql()
-                        + " FROM "
-                        + plan.relation().from()
-                        + " WHERE "
-                        + plan.ranges().condition(split)
-                        + " AND "
-                        + plan.increment().condition()
-                        + " ORDER BY "
-                        + plan.ranges().key();
+        String condition = plan.ranges().condition(split) + " AND " + plan.increment().condition();
         Connection connection = take();
         try {
             return new ResultReader(
-                    address,
                     connection,
-                    select,
-                    plan.relation().arguments(),
+                    plan.relation(),
                     plan.selection(),
+                    condition,
+                    plan.ranges().key(),
                     batchRows,
-                    true,
                     whole -> give(connection, whole));
         } catch (SQLException e) {
             give(connection, false);

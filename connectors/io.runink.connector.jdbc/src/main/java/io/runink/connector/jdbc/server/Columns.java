@@ -42,7 +42,8 @@ public final class Columns {
     public static List<Column> withInvisible(
             Connection connection, DatasetUri table, boolean generatedKey) throws SQLException {
         StringBuilder select = new StringBuilder("SELECT *");
-        for (String name : TableMetadata.columnNames(connection, table, Sql.INVISIBLE)) {
+        for (List<String> row : table.rows(connection, Sql.INVISIBLE, table.table())) {
+            String name = row.getFirst();
             if (generatedKey || !name.equals(GENERATED_KEY)) {
                 select.append(", ").append(table.dialect().name(name));
             }

@@ -5,10 +5,14 @@ import io.runink.api.error.ErrorCode;
 import io.runink.api.error.RuninkException;
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.dialect.DialectFeature;
+import io.runink.connector.jdbc.dialect.Sql;
+import io.runink.relational.Connections;
 import io.runink.relational.SqlError;
 import io.runink.relational.TableUri;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * A URI of the form {@code scheme://host:port/DATABASE/TABLE}, or {@code …/SCHEMA.TABLE} if the
@@ -80,5 +84,12 @@ public record DatasetUri(
     @Override
     public String sql() {
         return dialect.name(schema, table);
+    }
+
+    /** Runs a query of the dialect. There are no rows if the database does not need it. */
+    public List<List<String>> rows(Connection connection, Sql purpose, String... parameters)
+            throws SQLException {
+        String select = dialect.statements().get(purpose);
+        return select.isEmpty() ? List.of() : Connections.rows(connection, select, parameters);
     }
 }

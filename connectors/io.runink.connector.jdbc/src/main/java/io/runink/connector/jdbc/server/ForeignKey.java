@@ -2,14 +2,13 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.relational.Connections;
+import io.runink.relational.commit.Conditions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A foreign key in MySQL or MariaDB.
@@ -75,14 +74,8 @@ public record ForeignKey(
         return List.copyOf(keys.values());
     }
 
-    /** Returns the condition that row {@code c} refers to row {@code p}. */
-    public String match(Dialect dialect) {
-        return IntStream.range(0, columns.size())
-                .mapToObj(it ->
-                        "c."
-                                + dialect.name(columns.get(it))
-                                + " = p."
-                                + dialect.name(referenced.get(it)))
-                .collect(Collectors.joining(" AND "));
+    /** Returns the condition that row {@code s} refers to row {@code t}. */
+    public String match(DatasetUri any) {
+        return new Conditions(any).equal(referenced, columns);
     }
 }

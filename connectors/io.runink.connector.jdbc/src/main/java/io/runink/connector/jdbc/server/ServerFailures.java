@@ -8,7 +8,6 @@ import io.runink.relational.ServerFailure;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,32 +31,25 @@ public final class ServerFailures {
     public static RuninkException of(
             SQLException e, DatasetUri address, Collection<String> columns) {
         ServerFailure failure = classify(e, address);
-        return switch (failure.kind()) {
-            case SNAPSHOT_OFF -> snapshotOff(address);
-            case STATEMENT_LOGGING -> statementLogging(address.place());
-            default -> failure.at(address, column(e, columns));
-        };
+        if (failure.kind() == FailureKind.SNAPSHOT_OFF) {
+            String database = address.name(address.database());
+            return JdbcError.SNAPSHOT_OFF.exception(
+                    "the database of %s does not allow snapshot".formatted(address.place())
+                            + " isolation, which consistent reads require",
+                    "ALTER DATABASE " + database + " SET ALLOW_SNAPSHOT_ISOLATION ON");
+        }
+        if (failure.kind() == FailureKind.STATEMENT_LOGGING) {
+            return JdbcError.STATEMENT_LOGGING.exception(
+                    "the server of %s has binlog_format STATEMENT, expected MIXED or ROW"
+                            .formatted(address.place()),
+                    "change binlog_format on the server");
+        }
+        return failure.at(address, column(e, columns));
     }
 
     private static ServerFailure classify(SQLException e, DatasetUri address) {
         FailureKind kind = failure(e, address.dialect());
         return new ServerFailure(kind, "(" + code(e) + ")", kind.rejection());
-    }
-
-    private static RuninkException snapshotOff(DatasetUri address) {
-        return JdbcError.SNAPSHOT_OFF.exception(
-                "the database of "
-                        + address.place()
-                        + " does not allow snapshot isolation, which consistent reads require",
-                "ALTER DATABASE "
-                        + address.dialect().name(address.database())
-                        + " SET ALLOW_SNAPSHOT_ISOLATION ON");
-    }
-
-    private static RuninkException statementLogging(String place) {
-        return JdbcError.STATEMENT_LOGGING.exception(
-                "the server of " + place + " has binlog_format STATEMENT, expected MIXED or ROW",
-                "change binlog_format on the server");
     }
 
     /** Translates the failure of a SELECT, where a value error means that an expression failed. */
@@ -137,17 +129,9 @@ public final class ServerFailures {
     public static String column(SQLException e, Collection<String> columns) {
         String message = String.valueOf(root(e).getMessage());
         int from = message.indexOf("olumn ");
-        String found = "";
-        int first = message.length();
-        for (String name : columns) {
-            for (String quote : List.of("'", "`", "\"")) {
-                int at = message.indexOf(quote + name + quote, Math.max(0, from));
-                if (from >= 0 && at >= 0 && at < first) {
-                    first = at;
-                    found = name;
-                }
-            }
-        }
-        return found;
+        return from < 0
+                ? ""
+                : ServerFailure.firstNamed(
+                        message.substring(from), columns, "'%s'", "`%s`", "\"%s\"");
     }
 }

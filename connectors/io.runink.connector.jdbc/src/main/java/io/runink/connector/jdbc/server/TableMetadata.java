@@ -75,17 +75,6 @@ public record TableMetadata(
         }
     }
 
-    /** Returns the column names that a query finds; none if the dialect does not need the query. */
-    public static List<String> columnNames(Connection connection, DatasetUri table, Sql query)
-            throws SQLException {
-        String select = table.dialect().statements().get(query);
-        return select.isEmpty()
-                ? List.of()
-                : Connections.rows(connection, select, table.table()).stream()
-                        .map(List::getFirst)
-                        .toList();
-    }
-
     /** Returns the definition of a table. Its first key is the primary key, which may be empty. */
     public static TargetTable target(Connection connection, DatasetUri address)
             throws SQLException {
@@ -98,8 +87,8 @@ public record TableMetadata(
         for (Column it : Columns.withInvisible(connection, address, false)) {
             Facts its = facts.getOrDefault(it.name(), new Facts(it.type(), Set.of(), ""));
             if (its.traits().contains(Trait.COMPUTED)
-                    && columnNames(connection, address, Sql.DEFAULT_EXPRESSIONS)
-                            .contains(it.name())) {
+                    && address.rows(connection, Sql.DEFAULT_EXPRESSIONS, address.table())
+                            .contains(List.of(it.name()))) {
                 its.traits().remove(Trait.COMPUTED);
             }
             columns.put(it.name(), new Attribute(it, its.type(), its.traits()));

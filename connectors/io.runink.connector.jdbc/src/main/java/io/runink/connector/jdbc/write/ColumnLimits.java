@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.relational.Column;
-import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -39,11 +38,8 @@ record ColumnLimits(Column column, long characters, long bytes, String type, Set
     static List<ColumnLimits> of(Connection connection, DatasetUri target, List<Column> columns)
             throws SQLException {
         Map<String, List<String>> details = new HashMap<>();
-        String select = target.dialect().statements().get(Sql.LIMITS);
-        if (!select.isEmpty()) {
-            Connections.rows(connection, select, target.table())
-                    .forEach(it -> details.put(it.getFirst(), it));
-        }
+        target.rows(connection, Sql.COLUMNS, target.table())
+                .forEach(it -> details.put(it.getFirst(), it));
         return columns.stream()
                 .map(it ->
                         details.containsKey(it.name())

@@ -1,16 +1,18 @@
 package io.runink.connector.jdbc.write;
 
 import io.runink.connector.jdbc.dialect.Dialect;
+import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ForeignKey;
 import io.runink.connector.jdbc.server.ForeignKey.Table;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.relational.Connections;
+import io.runink.relational.commit.Conditions;
 import io.runink.relational.group.TableOrder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +63,7 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
                         written(key.parent())
                                 .filter(cycle::contains)
                                 .flatMap(it -> it.missingRows(key.referenced()));
-                String join =
-                        " p JOIN " + child.rows() + " c ON " + key.match(child.address().dialect());
+                String join = " t JOIN " + child.rows() + " s ON " + key.match(child.address());
                 if (missing.isPresent() && Connections.hasRows(connection, missing.get() + join)) {
                     return true;
                 }
@@ -117,15 +118,9 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
     private static void requireParents(
             Connection connection, ForeignKey key, TableCommit child, @Nullable TableCommit parent)
             throws SQLException {
-        Dialect dialect = child.address().dialect();
-        String filled =
-                key.columns().stream()
-                        .map(it -> "c." + dialect.name(it) + " IS NOT NULL AND ")
-                        .collect(Collectors.joining());
-        String select =
-                "SELECT 1 FROM %s c WHERE %s%s"
-                        .formatted(child.staging().sql(), filled, orphan(dialect, key, parent));
-        if (Connections.ask(connection, select).isPresent()) {
+        String filled = new Conditions(child.address()).filled(key.columns());
+        String orphans = " s WHERE " + filled + " AND " + orphan(child.address(), key, parent);
+        if (Connections.hasRows(connection, child.staging().sql() + orphans)) {
             throw JdbcError.VALUE_REFUSED.exception(
                     "rows of %s violate the foreign key '%s': '%s' would lack their parents"
                             .formatted(child.address().place(), key.name(), key.parent()),
@@ -139,13 +134,11 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
         Dialect dialect = parent.address().dialect();
         String children = child == null ? key.child().sql(dialect) : child.survivors(key.columns());
         // A row that has no parent now is not the fault of this run.
-        String select =
-                "SELECT 1 FROM %s c WHERE %s AND NOT (%s)"
-                        .formatted(
-                                children,
-                                orphan(dialect, key, parent),
-                                absent(dialect, key, parent.rows()));
-        if (Connections.ask(connection, select).isPresent()) {
+        String already =
+                new Conditions(parent.address())
+                        .absent(parent.rows(), key.referenced(), key.columns());
+        String orphans = " s WHERE " + orphan(parent.address(), key, parent);
+        if (Connections.hasRows(connection, children + orphans + " AND NOT (" + already + ")")) {
             throw JdbcError.VALUE_REFUSED.exception(
                     "the run would remove rows of %s to which '%s' refers by the foreign key '%s'"
                             .formatted(parent.address().place(), key.child(), key.name()),
@@ -153,19 +146,17 @@ record ForeignKeys(List<TableCommit> tables, List<ForeignKey> keys) {
         }
     }
 
-    /** Returns the condition that row {@code c} has no parent after the commit. */
-    private static String orphan(Dialect dialect, ForeignKey key, @Nullable TableCommit parent) {
+    /** Returns the condition that row {@code s} has no parent after the commit. */
+    private static String orphan(DatasetUri any, ForeignKey key, @Nullable TableCommit parent) {
+        UnaryOperator<String> absent =
+                it -> new Conditions(any).absent(it, key.referenced(), key.columns());
         if (parent == null) {
-            return absent(dialect, key, key.parent().sql(dialect));
+            return absent.apply(key.parent().sql(any.dialect()));
         }
-        String old = absent(dialect, key, parent.survivors(key.referenced()));
+        String old = absent.apply(parent.survivors(key.referenced()));
         // In other columns, the staging table contains generated values.
         return parent.writes(key.referenced())
-                ? absent(dialect, key, parent.staging().sql()) + " AND " + old
+                ? absent.apply(parent.staging().sql()) + " AND " + old
                 : old;
-    }
-
-    private static String absent(Dialect dialect, ForeignKey key, String parents) {
-        return "NOT EXISTS (SELECT 1 FROM " + parents + " p WHERE " + key.match(dialect) + ")";
     }
 }

@@ -13,6 +13,7 @@ import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.ContractTypes;
 import io.runink.relational.FailureKind;
+import io.runink.relational.SinkOptions;
 import io.runink.relational.StagingNames;
 import io.runink.relational.commit.Batch;
 import io.runink.relational.commit.Deletions;
@@ -22,7 +23,9 @@ import io.runink.relational.commit.Lookup;
 import io.runink.relational.commit.SinkDialect;
 import io.runink.relational.commit.StagingWriter;
 import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TableOptions.SchemaPolicy;
 import io.runink.relational.table.TablePlan;
+import io.runink.relational.table.TableShape;
 import io.runink.relational.table.TargetTable;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import io.runink.spi.connector.TwoPhaseWriter.Review;
@@ -105,6 +108,10 @@ final class InsertLoader implements SinkDialect.Loader {
         TableOptions options = TableOptions.of(sink.context(), JdbcError.OPTION);
         if (!options.counted()) {
             options = options.renamed(it -> ColumnCompatibility.name(table, contract, it));
+        }
+        if (!table.exists() && options.counted() && options.schema() == SchemaPolicy.CHECK) {
+            TableShape shape = TableShape.of(contract, options, List.of(), JdbcError.OPTION);
+            throw new TableDefinition(address, shape).missing(connection);
         }
         TablePlan draft = TablePlan.of(table, rows, contract, options, types);
         address.errors().rejectUnwrittenKey(draft.shape().identity(), draft.shape().names());
@@ -231,26 +238,25 @@ final class InsertLoader implements SinkDialect.Loader {
         Transactions.uninterrupted(connection, address, true);
         StagingChecks checks = new StagingChecks(connection, staging);
         boolean bare = address.dialect().has(DialectFeature.BARE_COPIES);
-        try {
-            if (staging.count(connection) != rows) {
-                throw address.errors().stagingMissing(staging.sql());
-            }
-            if (bare) {
-                checks.distinct(load);
-            }
-            load.requireNewKeys(connection);
-            Sequences.of(connection, staging, load.columns()).require(connection);
-            if (load.options().counted()) {
-                checks.privileges(load);
-            } else {
-                boolean trial = unchecked || parents.selfReferencing() || bare;
-                parents.require(connection, together, trial);
-                checks.statements(load, trial);
-            }
-        } finally {
-            // Oracle's driver would commit a failed trial when the connection is closed.
-            connection.rollback();
+        if (staging.count(connection) != rows) {
+            throw address.errors().stagingMissing(staging.sql());
         }
+        if (bare) {
+            checks.distinct(load);
+        }
+        load.requireNewKeys(connection);
+        Sequences.of(connection, staging, load.columns()).require(connection);
+        if (load.options().counted()) {
+            checks.privileges(load);
+        } else {
+            boolean trial = unchecked || parents.selfReferencing() || bare;
+            parents.require(connection, together, trial);
+            long skipped = checks.statements(load, trial, rows);
+            if (trial && skipped > 0 && !SinkOptions.maySkip(sink.context())) {
+                throw address.errors().skipped(skipped);
+            }
+        }
+
         return PreparedCommit.of(staging.name(), rows, load.plan().shape(), Deletions.NONE).text();
     }
 
@@ -286,7 +292,7 @@ final class InsertLoader implements SinkDialect.Loader {
             }
         }
         connection.commit();
-        sink.release();
+        sink.release(true);
     }
 
     @Override

@@ -96,9 +96,7 @@ record RowConstraints(DatasetUri target, Load load, List<String> columns) {
     /** Returns the first column that occurs in the expression that a statement returns, or 0. */
     private int firstColumn(Connection connection, Sql purpose, String parameter)
             throws SQLException {
-        String select = target.dialect().statements().get(purpose);
-        String text =
-                select.isEmpty() ? "" : Connections.ask(connection, select, parameter).orElse("");
+        String text = target.rows(connection, purpose, parameter).toString();
         return IntStream.range(0, columns.size())
                 .filter(it -> text.contains(target.dialect().name(columns.get(it))))
                 .findFirst()

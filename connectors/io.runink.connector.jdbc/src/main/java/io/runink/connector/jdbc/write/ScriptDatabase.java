@@ -10,9 +10,9 @@ import io.runink.connector.jdbc.server.Transactions;
 import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
 import io.runink.relational.task.Database;
-import io.runink.relational.task.ScriptError;
 import io.runink.relational.task.ScriptStatement;
 import io.runink.relational.task.ScriptSyntax;
+import io.runink.relational.task.SqlTasks;
 import io.runink.spi.connector.SourceContext;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -49,10 +49,7 @@ public final class ScriptDatabase implements Database {
         this.address = DatasetUri.parse(context.uri(), dialect);
         this.login = new ConnectionFactory(address, context.options(), context.secrets());
         this.syntax = syntax;
-        if (address.hasTable()) {
-            throw ScriptError.INVALID.exception(
-                    address.place() + " specifies a table", "end 'on' with the database");
-        }
+        SqlTasks.requireDatabase(address);
     }
 
     @Override

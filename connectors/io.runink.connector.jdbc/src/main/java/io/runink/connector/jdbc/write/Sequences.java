@@ -25,14 +25,11 @@ record Sequences(StagingTable staging, Map<String, String> byColumn) {
     static Sequences of(Connection connection, StagingTable staging, List<String> columns)
             throws SQLException {
         DatasetUri target = staging.target();
-        String select = target.dialect().statements().get(Sql.DEFAULTS);
         Map<String, String> byColumn = new TreeMap<>();
-        if (!select.isEmpty()) {
-            for (List<String> row : Connections.rows(connection, select, target.table())) {
-                Matcher sequence = DEFAULT.matcher(row.getLast());
-                if (columns.contains(row.getFirst()) && sequence.matches()) {
-                    byColumn.put(row.getFirst(), sequence.group(1));
-                }
+        for (List<String> row : target.rows(connection, Sql.COLUMNS, target.table())) {
+            Matcher sequence = DEFAULT.matcher(row.getLast());
+            if (columns.contains(row.getFirst()) && sequence.matches()) {
+                byColumn.put(row.getFirst(), sequence.group(1));
             }
         }
         return new Sequences(staging, byColumn);

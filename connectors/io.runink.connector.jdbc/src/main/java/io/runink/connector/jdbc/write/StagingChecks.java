@@ -7,6 +7,7 @@ import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
 import io.runink.relational.commit.Load;
+import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.TargetTable;
 import io.runink.relational.table.TargetTable.Trait;
 import io.runink.relational.table.TargetTable.UniqueKey;
@@ -36,14 +37,17 @@ record StagingChecks(Connection connection, StagingTable staging) {
         }
     }
 
-    /** Fails if the user may not move the rows. The caller rolls back a {@code trial} move. */
-    void statements(Load load, boolean trial) throws SQLException {
+    /** Fails if the user may not move the rows. Returns how many a {@code trial} has skipped. */
+    long statements(Load load, boolean trial, long rows) throws SQLException {
         String condition = trial ? "1 = 1" : "1 = 0";
         staging.allowNumbers(connection, load.columns());
         if (load.options().mode() == Mode.REPLACE) {
             Connections.run(connection, load.modes(false).deleteReplaced() + " WHERE " + condition);
         }
-        staging.insert(load.modes(false), 0, condition).run(connection);
+        CheckedWrite insert = staging.insert(load.modes(false), rows, condition);
+        long skipped = insert.evidence().skipped(connection, insert.run(connection));
+        connection.rollback();
+        return skipped;
     }
 
     /** Fails if the user may not change a table whose columns may not exist yet. */

@@ -15,13 +15,10 @@ import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.group.SinkGroup.Member;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
@@ -85,16 +82,6 @@ public final class StagingGroup implements SinkDialect {
                 && ofServer.stream().map(SinkContext::uri).distinct().count() == ofServer.size();
     }
 
-    private Collection<List<Member>> byServer(List<Member> members) {
-        return members.stream()
-                .collect(
-                        Collectors.groupingBy(
-                                it -> server(it.context()),
-                                LinkedHashMap::new,
-                                Collectors.toList()))
-                .values();
-    }
-
     private List<TableCommit> tables(List<Member> members) {
         return members.stream()
                 .map(it -> new TableCommit(it.context(), dialect, it.prepared()))
@@ -109,7 +96,7 @@ public final class StagingGroup implements SinkDialect {
     /** Checks the shared transactions. The writer of any other sink has checked its own. */
     @Override
     public void check(List<Member> members) {
-        for (List<Member> some : byServer(members)) {
+        for (List<Member> some : partition(members, it -> it.address().server().endpoint())) {
             List<TableCommit> tables = tables(some);
             if (together(some.stream().map(Member::context).toList())
                     && (tables.size() > 1 || tables.getFirst().counted())) {
@@ -122,7 +109,7 @@ public final class StagingGroup implements SinkDialect {
     @Override
     public Map<String, Changes> commitAll(List<Member> members, long token) {
         Map<String, Changes> changes = new HashMap<>();
-        for (List<Member> some : byServer(members)) {
+        for (List<Member> some : partition(members, it -> it.address().server().endpoint())) {
             if (together(some.stream().map(Member::context).toList())) {
                 changes.putAll(commit(some, token));
             } else {

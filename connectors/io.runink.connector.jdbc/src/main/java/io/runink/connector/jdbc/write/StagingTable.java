@@ -134,8 +134,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
     CheckedWrite insert(ModeStatements modes, long rows, String condition) {
         List<String> key = modes.key();
         Conditions sql = new Conditions(target);
-        String from = " FROM " + sql() + " s WHERE " + condition;
-        from += key.isEmpty() ? "" : " AND " + sql.absent(target.sql(), key, key);
+        String from = added(key) + " AND " + condition;
         String select = "SELECT " + pairs("s.%s", modes.columns()) + from;
         String insert = modes.sql().insert(target.sql(), target.names(modes.columns()), select);
         if (modes.values().isEmpty()) {
@@ -148,6 +147,12 @@ record StagingTable(DatasetUri target, String name) implements Staging {
         return new CheckedWrite(
                 key.isEmpty() ? List.of(insert) : List.of(fill(Sql.UPDATE, update), insert),
                 (_, counts) -> rows - counts.stream().mapToLong(it -> it).sum());
+    }
+
+    /** Returns the FROM and WHERE clauses for the staged rows that add a row to the target. */
+    String added(List<String> key) {
+        String absent = new Conditions(target).absent(target.sql(), key, key);
+        return " FROM " + sql() + " s WHERE " + (key.isEmpty() ? "1 = 1" : absent);
     }
 
     private String pairs(String form, Collection<String> columns) {

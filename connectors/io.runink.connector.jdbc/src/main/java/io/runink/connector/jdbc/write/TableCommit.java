@@ -1,14 +1,16 @@
 package io.runink.connector.jdbc.write;
 
 import io.runink.connector.jdbc.dialect.Dialect;
+import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.relational.CommitLog;
+import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
-import io.runink.relational.SqlError;
 import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.StagedTable;
+import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableOptions;
 import io.runink.relational.table.TableOptions.SchemaPolicy;
@@ -77,9 +79,10 @@ final class TableCommit extends StagedTable {
         if (counted()) {
             TargetTable table = TableMetadata.target(connection, address);
             if (!table.exists() && options.schema() == SchemaPolicy.CHECK) {
-                throw SqlError.TABLE_MISSING.at(address, "%s no longer exists", "create it again");
+                throw new TableDefinition(address, plan.shape()).missing(connection);
             }
             plan = TableSchema.compare(connection, address, new TablePlan(table, plan.shape()));
+            plan.requireWritable();
         }
     }
 
@@ -101,15 +104,31 @@ final class TableCommit extends StagedTable {
         ModeStatements modes = statements();
         if (options.followsDeletes()) {
             planMerge(connection, modes, referenced);
-        } else {
+        } else if (address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
             planInsert(connection, modes, rows -> staging.insert(modes, rows, "1 = 1"));
+        } else {
+            planBySize(connection, modes);
         }
     }
 
+    /** An INSTEAD OF trigger counts the rows that it receives, so only the size is evidence. */
+    private void planBySize(Connection connection, ModeStatements modes) throws SQLException {
+        String size = "SELECT count(*) FROM " + address.sql();
+        boolean replaces = options.mode() == Mode.REPLACE;
+        long added = Connections.count(connection, "SELECT count(*)" + staging.added(modes.key()));
+        long expected = added + (replaces ? 0 : Connections.count(connection, size));
+        CheckedWrite.Evidence evidence =
+                (on, _) -> {
+                    long lacking = expected - Connections.count(on, size);
+                    return replaces ? Math.abs(lacking) : lacking;
+                };
+        List<String> statements = staging.insert(modes, 0, "1 = 1").statements();
+        planInsert(connection, modes, _ -> new CheckedWrite(statements, evidence));
+    }
+
     @Override
-    protected boolean maySkip(Connection connection) throws SQLException {
-        // The sinks of 1.0.0 and earlier could not allow skipped rows.
-        return prepared.rows().isEmpty() || super.maySkip(connection);
+    protected boolean unchecked(Connection connection) {
+        return prepared.rows().isEmpty();
     }
 
     private ModeStatements statements() {

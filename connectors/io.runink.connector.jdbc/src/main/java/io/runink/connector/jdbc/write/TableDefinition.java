@@ -1,9 +1,11 @@
 package io.runink.connector.jdbc.write;
 
 import io.runink.api.contract.DataType;
+import io.runink.api.error.RuninkException;
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.relational.Connections;
+import io.runink.relational.SqlError;
 import io.runink.relational.table.SchemaPlan.Add;
 import io.runink.relational.table.SchemaPlan.Change;
 import io.runink.relational.table.SchemaPlan.Rekey;
@@ -64,6 +66,11 @@ record TableDefinition(DatasetUri table, TableShape shape) {
         } else if (plan.alters()) {
             alter(connection, plan.schema().changes());
         }
+    }
+
+    RuninkException missing(Connection connection) throws SQLException {
+        return SqlError.TABLE_MISSING.at(
+                table, "%s does not exist", "add schema=\"create\", or run " + create(connection));
     }
 
     private String create(Connection connection) throws SQLException {

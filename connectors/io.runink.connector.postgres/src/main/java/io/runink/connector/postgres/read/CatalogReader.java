@@ -4,6 +4,7 @@ import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.PostgresConfiguration;
+import io.runink.connector.postgres.server.Sql;
 import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
@@ -48,7 +49,9 @@ public final class CatalogReader {
         List<String> query = context.options().get(SourceOptions.QUERY_NAME);
         return query == null
                 ? tables(connection)
-                : columns(connection, NestedQuery.of(query.getFirst(), address.toString()));
+                : columns(
+                        connection,
+                        SourceOptions.subquery(Sql.statements(query.getFirst()), address));
     }
 
     private static List<Map<String, String>> tables(Connection connection) throws SQLException {

@@ -1,6 +1,10 @@
 package io.runink.connector.postgres.read;
 
 import io.runink.relational.Column;
+import io.runink.relational.Selected;
+import io.runink.spi.connector.SourceContext;
+import java.util.List;
+import java.util.function.IntFunction;
 
 /** The way in which a column is selected, so that its text has a format that contracts accept. */
 enum ColumnProjection {
@@ -46,8 +50,10 @@ enum ColumnProjection {
         };
     }
 
-    /** Returns the expression to select. */
-    String sql(String reference) {
-        return expression.formatted(reference);
+    /** Selects the columns that the contract uses, given the SQL name for each index. */
+    static List<Selected<ColumnProjection>> select(
+            SourceContext context, List<Column> found, IntFunction<String> names) {
+        IntFunction<String> sql = it -> of(found.get(it)).expression.formatted(names.apply(it));
+        return Selected.of(context, found, sql, ColumnProjection::of);
     }
 }

@@ -1,6 +1,6 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.connector.postgres.read.Selection.Selected;
+import io.runink.relational.Selected;
 import io.runink.spi.connector.RowBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,15 +19,15 @@ final class RowDecoder {
     /** The minimum length of an instant such as {@code 2026-01-31 09:30:00+00}. */
     private static final int INSTANT_LENGTH = 22;
 
-    private final List<Selected> columns;
+    private final List<Selected<ColumnProjection>> columns;
     private byte[] row = new byte[0];
     private int end;
     private int next;
     private int from;
     private int to;
 
-    RowDecoder(Selection selection) {
-        this.columns = selection.columns();
+    RowDecoder(List<Selected<ColumnProjection>> selection) {
+        this.columns = selection;
     }
 
     /** Loads a row, which ends with a line feed. */
@@ -60,7 +60,7 @@ final class RowDecoder {
     /** Adds the remaining fields as a row. */
     void add(RowBatch batch, long position) {
         batch.begin(position);
-        for (Selected column : columns) {
+        for (Selected<ColumnProjection> column : columns) {
             if (next()) {
                 set(batch, column);
             }
@@ -68,7 +68,7 @@ final class RowDecoder {
         batch.end();
     }
 
-    private void set(RowBatch batch, Selected column) {
+    private void set(RowBatch batch, Selected<ColumnProjection> column) {
         int place = column.place();
         int length = to - from;
         switch (column.form()) {

@@ -10,6 +10,7 @@ import io.runink.connector.postgres.server.ServerFailures;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
+import io.runink.relational.Selected;
 import io.runink.relational.SourceOptions;
 import io.runink.relational.UnreadTables;
 import io.runink.spi.connector.SourceContext;
@@ -35,7 +36,10 @@ public final class SnapshotSource implements SplitSource {
     private final Map<String, BoundValue> values;
 
     /** The read plan, which the snapshot's first connection determines once. */
-    private record Plan(Selection selection, List<Split> splits, IncrementalFilter increment) {}
+    private record Plan(
+            List<Selected<ColumnProjection>> selection,
+            List<Split> splits,
+            IncrementalFilter increment) {}
 
     /**
      * Determines what to read.
@@ -89,7 +93,7 @@ public final class SnapshotSource implements SplitSource {
         List<Column> columns = Columns.ofTable(connection, relation.sql());
         IntFunction<String> reference = it -> Sql.name(columns.get(it).name());
         return new Plan(
-                Selection.of(context, columns, reference),
+                ColumnProjection.select(context, columns, reference),
                 relation.splits(connection, configuration.splitBlocks()),
                 IncrementalFilter.of(
                         connection,
@@ -102,10 +106,8 @@ public final class SnapshotSource implements SplitSource {
     }
 
     /** Plans a query. Its columns are renamed by position, because their names may repeat. */
-    private static Plan query(
-            Connection connection, SourceContext context, String sql, String visible)
+    private Plan query(Connection connection, SourceContext context, String sql, String visible)
             throws SQLException {
-        Map<String, BoundValue> values = BoundValue.in(context.options());
         bind(connection, values);
         String bound =
                 ParameterSyntax.SQL.replace(
@@ -114,7 +116,7 @@ public final class SnapshotSource implements SplitSource {
                         it ->
                                 "CAST(current_setting('%s') AS %s)"
                                         .formatted(setting(it), it.sqlType()));
-        String nested = NestedQuery.of(bound, context.uri());
+        String nested = SourceOptions.subquery(Sql.statements(bound), address);
         List<Column> columns = Columns.ofQuery(connection, nested);
         String names =
                 IntStream.range(0, columns.size())
@@ -126,7 +128,7 @@ public final class SnapshotSource implements SplitSource {
         }
         IntFunction<String> reference = it -> "c" + it;
         return new Plan(
-                Selection.of(context, columns, reference),
+                ColumnProjection.select(context, columns, reference),
                 List.of(new Split("FROM " + from + " WHERE true", false, 0)),
                 IncrementalFilter.of(
                         connection, context, from, columns, reference, false, visible));
@@ -166,8 +168,7 @@ public final class SnapshotSource implements SplitSource {
         }
         try {
             bind(connection, values);
-            return new SplitReader(
-                    this, connection, sql, decoder, split, snapshot.blockRows(), configuration);
+            return new SplitReader(this, connection, sql, decoder, split);
         } catch (SQLException e) {
             snapshot.end(connection);
             throw failure(e);
@@ -181,6 +182,10 @@ public final class SnapshotSource implements SplitSource {
                         Stream.of(snapshot.name(), plan.increment().condition()),
                         plan.splits().subList(from, to).stream().map(Split::text))
                 .toList();
+    }
+
+    int batchRows() {
+        return configuration.batchRows();
     }
 
     Snapshot snapshot() {

@@ -1,5 +1,9 @@
 package io.runink.connector.postgres.read;
 
+import io.runink.relational.Selected;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The rows that one SELECT reads.
  *
@@ -10,23 +14,11 @@ package io.runink.connector.postgres.read;
 record Split(String from, boolean located, long firstBlock) {
 
     /** Returns the COPY statement for this split. */
-    String copy(Selection selection, String condition) {
-        StringBuilder sql = new StringBuilder("COPY (SELECT ");
-        String parted = "";
-        if (located) {
-            sql.append("ctid");
-            parted = ", ";
-        }
-        for (Selection.Selected column : selection.columns()) {
-            sql.append(parted).append(column.sql());
-            parted = ", ";
-        }
-        return sql.append(' ')
-                .append(from)
-                .append(" AND ")
-                .append(condition)
-                .append(") TO STDOUT")
-                .toString();
+    String copy(List<Selected<ColumnProjection>> selection, String condition) {
+        List<String> values = new ArrayList<>(located ? List.of("ctid") : List.of());
+        selection.forEach(it -> values.add(it.sql()));
+        return "COPY (SELECT %s %s AND %s) TO STDOUT"
+                .formatted(String.join(", ", values), from, condition);
     }
 
     /** Serializes the split for an engine's task. */

@@ -1,6 +1,5 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.connector.postgres.server.PostgresConfiguration;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceReader;
 import java.sql.Connection;
@@ -15,8 +14,7 @@ final class SplitReader implements SourceReader {
     private final Connection connection;
     private final RowDecoder decoder;
     private final Split split;
-    private final int blockRows;
-    private final PostgresConfiguration configuration;
+
     private final CopyOut copy;
     private long rows;
     private long bytes;
@@ -27,26 +25,24 @@ final class SplitReader implements SourceReader {
             Connection connection,
             String sql,
             RowDecoder decoder,
-            Split split,
-            int blockRows,
-            PostgresConfiguration configuration)
+            Split split)
             throws SQLException {
         this.source = source;
         this.connection = connection;
         this.decoder = decoder;
         this.split = split;
-        this.blockRows = blockRows;
-        this.configuration = configuration;
+
         this.copy = connection.unwrap(PGConnection.class).getCopyAPI().copyOut(sql);
     }
 
     @Override
     public int batchRows() {
-        return configuration.batchRows();
+        return source.batchRows();
     }
 
     @Override
     public boolean read(RowBatch batch) {
+        int blockRows = source.snapshot().blockRows();
         while (!ended && !batch.full()) {
             byte[] row;
             try {

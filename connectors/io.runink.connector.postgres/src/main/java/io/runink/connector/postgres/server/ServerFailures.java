@@ -153,16 +153,6 @@ public final class ServerFailures {
         if (message.getColumn() != null) {
             return message.getColumn();
         }
-        String where = String.valueOf(message.getWhere());
-        String found = "";
-        int first = where.length();
-        for (String name : columns) {
-            int at = where.indexOf(" " + name + ":");
-            if (at >= 0 && at < first) {
-                first = at;
-                found = name;
-            }
-        }
-        return found;
+        return ServerFailure.firstNamed(String.valueOf(message.getWhere()), columns, " %s:");
     }
 }

@@ -1,11 +1,15 @@
 package io.runink.connector.postgres.server;
 
+import io.runink.relational.Connections;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.postgresql.core.Parser;
 
 /** Quotes identifiers and literals for SQL in which parameters are not allowed. */
 public final class Sql {
@@ -40,5 +44,21 @@ public final class Sql {
     /** Reads a column of the type {@code text[]}. */
     public static List<String> strings(ResultSet row, String column) throws SQLException {
         return List.of((String[]) row.getArray(column).getArray());
+    }
+
+    /** Splits a user's SQL into statements. */
+    public static Stream<String> statements(String text) throws SQLException {
+        return Parser.parseJdbcSql(text, true, false, true, false, false).stream()
+                .map(it -> it.nativeSql);
+    }
+
+    /** Returns the statement that locks a name until the transaction ends. */
+    public static String lock(String name) {
+        return "SELECT pg_advisory_xact_lock(hashtext(" + text(name) + "))";
+    }
+
+    /** Runs statements in one round trip. */
+    public static void run(Connection connection, String... statements) throws SQLException {
+        Connections.run(connection, String.join(";", statements));
     }
 }

@@ -43,7 +43,7 @@ final class CommitLogs {
         // Concurrent creations can fail even with IF NOT EXISTS.
         Connections.run(
                 connection,
-                "SELECT pg_advisory_xact_lock(hashtext(" + Sql.text(log.sql()) + "))",
+                Sql.lock(log.sql()),
                 "CREATE TABLE IF NOT EXISTS "
                         + log.sql()
                         + " (target text, issuer text, run text NOT NULL,"

@@ -39,8 +39,7 @@ record CommitView(DatasetUri view, String table) implements CommitLog {
 
     @Override
     public Entry last(Connection connection) throws SQLException {
-        Connections.run(
-                connection, "SELECT pg_advisory_xact_lock(hashtext(" + Sql.text(view.sql()) + "))");
+        Connections.run(connection, Sql.lock(view.sql()));
         if (!exists(connection)) {
             return new Entry("", 0);
         }

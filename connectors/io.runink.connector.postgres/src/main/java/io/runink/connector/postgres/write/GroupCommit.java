@@ -5,6 +5,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
+import io.runink.relational.Connections;
 import io.runink.relational.Login;
 import io.runink.relational.SqlError;
 import io.runink.relational.StagingNames;
@@ -17,8 +18,8 @@ import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,11 +58,12 @@ public final class GroupCommit implements SinkDialect {
     }
 
     @Override
-    public void release(SinkContext context, Connection connection) {
-        pool.release(login(context), connection);
-        // Nobody closes this object for a writer that is not part of a group.
-        if (companions.isEmpty()) {
-            close();
+    public void release(SinkContext context, Connection connection, boolean idle) {
+        // Nobody closes the pool of a writer that is not part of a group.
+        if (idle && !companions.isEmpty()) {
+            pool.release(login(context), connection);
+        } else {
+            Connections.close(connection);
         }
     }
 
@@ -81,17 +83,9 @@ public final class GroupCommit implements SinkDialect {
                 sink, rows, staging, companions.getOrDefault(login, new Companions()));
     }
 
-    private List<List<Member>> byLogin(List<Member> members) {
-        Map<Object, List<Member>> all = new LinkedHashMap<>();
-        for (Member it : members) {
-            all.computeIfAbsent(login(it.context()).identity(), _ -> new ArrayList<>()).add(it);
-        }
-        return List.copyOf(all.values());
-    }
-
     @Override
     public void check(List<Member> members) {
-        for (List<Member> some : byLogin(members)) {
+        for (List<Member> some : partition(members, Login::identity)) {
             if (some.size() > 1
                     || PreparedCommit.parse(some.getFirst().prepared()).deletions().missing() > 0) {
                 List<OtherSink> sinks = new ArrayList<>();
@@ -106,7 +100,7 @@ public final class GroupCommit implements SinkDialect {
     @Override
     public Map<String, Changes> commitAll(List<Member> members, long token) {
         Map<String, Changes> changes = new HashMap<>();
-        List<List<Member>> pending = byLogin(members);
+        Collection<List<Member>> pending = partition(members, Login::identity);
         while (!pending.isEmpty()) {
             List<List<Member>> failed = new ArrayList<>();
             List<Problem> problems = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.runink.relational.task.Database;
 import io.runink.relational.task.ScriptError;
 import io.runink.relational.task.ScriptStatement;
 import io.runink.relational.task.ScriptSyntax;
+import io.runink.relational.task.SqlTasks;
 import io.runink.spi.connector.SourceContext;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -53,10 +54,7 @@ public final class ScriptDatabase implements Database {
         this.address = DatasetUri.parse(context.uri());
         this.login = new ConnectionFactory(address, context.options(), context.secrets());
         this.commitSchema = context.option("commit-schema");
-        if (address.hasTable()) {
-            throw ScriptError.INVALID.exception(
-                    "'" + address + "' specifies a table", "end 'on' with the database");
-        }
+        SqlTasks.requireDatabase(address);
     }
 
     @Override

@@ -90,7 +90,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
      */
     void create(Connection connection, Load load, TableChanges planned, boolean unpublished)
             throws SQLException {
-        List<String> statements = new ArrayList<>();
+        List<String> statements = new ArrayList<>(List.of(dropping()));
         List<String> names = load.columns();
         boolean exists = load.plan().table().exists();
         List<String> parts = new ArrayList<>();
@@ -122,9 +122,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
         if (!changes.isEmpty()) {
             statements.add("ALTER TABLE " + sql() + " " + String.join(", ", changes));
         }
-        lock(connection);
-        drop(connection);
-        Connections.run(connection, statements.toArray(String[]::new));
+        Sql.run(connection, statements.toArray(String[]::new));
         if (!load.options().where().isEmpty()) {
             restrict(connection, load.syntax().partition());
         }
@@ -132,7 +130,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
 
     private void restrict(Connection connection, String partition) throws SQLException {
         try {
-            Connections.run(
+            Sql.run(
                     connection,
                     "ALTER TABLE %s ADD CONSTRAINT %s CHECK ((%s) IS TRUE)"
                             .formatted(sql(), WHERE, partition));
@@ -153,9 +151,9 @@ record StagingTable(DatasetUri target, String name) implements Staging {
         String name = Sql.text(target.schema());
         if (!Connections.any(
                 connection, "SELECT FROM pg_namespace WHERE nspname = " + name + "::name")) {
-            Connections.run(
+            Sql.run(
                     connection,
-                    "SELECT pg_advisory_xact_lock(hashtext(" + name + "))",
+                    Sql.lock(target.schema()),
                     // Taking a lock on a relation also refreshes the session's catalog cache.
                     "SELECT FROM pg_catalog.pg_am",
                     "CREATE SCHEMA IF NOT EXISTS " + Sql.name(target.schema()));
@@ -180,27 +178,20 @@ record StagingTable(DatasetUri target, String name) implements Staging {
     void createIndexes(Connection connection, RowConstraints rules, boolean numbered)
             throws SQLException {
         if (numbered) {
-            Connections.run(
+            Sql.run(
                     connection,
                     "ALTER TABLE " + sql() + " ADD COLUMN " + ROW + " bigint",
                     "CREATE INDEX ON " + sql() + " (" + ROW + ")");
         }
         for (int i = 0; i < rules.keys().size(); i++) {
-            Connections.run(
-                    connection,
-                    "CREATE UNIQUE INDEX "
-                            + Sql.name(index(i))
-                            + " ON "
-                            + sql()
-                            + " ("
-                            + Sql.names(rules.keys().get(i).columns())
-                            + ")");
+            String on = " ON " + sql() + " (" + Sql.names(rules.keys().get(i).columns()) + ")";
+            Sql.run(connection, "CREATE UNIQUE INDEX " + Sql.name(index(i)) + on);
         }
     }
 
     /** Makes the rows durable once the transaction commits. They must not change afterward. */
     void seal(Connection connection, long rows) throws SQLException {
-        Connections.run(
+        Sql.run(
                 connection,
                 "ALTER TABLE " + sql() + " DROP COLUMN IF EXISTS " + ROW + ", SET LOGGED",
                 "COMMENT ON TABLE " + sql() + " IS " + Sql.text(rows + COMMENT));
@@ -215,10 +206,13 @@ record StagingTable(DatasetUri target, String name) implements Staging {
 
     /** Returns the number of rows that {@link #seal} has recorded. */
     OptionalLong sealedRows(Connection connection) throws SQLException {
-        String select = "SELECT substring(obj_description(?::regclass, 'pg_class'), '^\\d{1,18}')";
-        return Connections.ask(connection, select, sql()).stream()
-                .mapToLong(Long::parseLong)
-                .findFirst();
+        String rows = comment(connection).replace(COMMENT, "");
+        return rows.matches("\\d+") ? OptionalLong.of(Long.parseLong(rows)) : OptionalLong.empty();
+    }
+
+    String comment(Connection connection) throws SQLException {
+        String select = "SELECT obj_description(?::regclass, 'pg_class')";
+        return Connections.ask(connection, select, sql()).orElse("");
     }
 
     /** Converts the columns that were staged as JSON to the target's types. */
@@ -235,7 +229,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
             String row =
                     Sql.name(target.schema(), StagingNames.PREFIX + StagingNames.digest(sql()));
             requireUnrounded(connection, column, type);
-            Connections.run(
+            Sql.run(
                     connection,
                     "CREATE TYPE " + row + " AS (v " + type + ")",
                     alter
@@ -248,7 +242,7 @@ record StagingTable(DatasetUri target, String name) implements Staging {
                             + "))).v",
                     "DROP TYPE " + row);
             if (table.has(column.name(), Trait.NOT_NULL)) {
-                Connections.run(connection, alter + " SET NOT NULL");
+                Sql.run(connection, alter + " SET NOT NULL");
             }
         }
     }
@@ -269,12 +263,8 @@ record StagingTable(DatasetUri target, String name) implements Staging {
 
     /** Returns the COPY statement that loads the given columns. */
     String copy(List<String> columns, boolean numbered) {
-        return "COPY "
-                + sql()
-                + " ("
-                + Sql.names(columns)
-                + (numbered ? ", " + ROW : "")
-                + ") FROM STDIN";
+        String names = Sql.names(columns) + (numbered ? ", " + ROW : "");
+        return "COPY " + sql() + " (" + names + ") FROM STDIN";
     }
 
     /** Creates the target by renaming this table, which saves a copy; false if that is unsafe. */
@@ -293,39 +283,29 @@ record StagingTable(DatasetUri target, String name) implements Staging {
             return false;
         }
         String alter = "ALTER TABLE " + sql();
-        for (String index : found.getFirst()) {
-            Connections.run(
-                    connection,
-                    alter
-                            + " ADD CONSTRAINT %s PRIMARY KEY USING INDEX %s"
-                                    .formatted(Sql.name(key), Sql.name(index)));
-        }
-        Connections.run(
-                connection,
-                "COMMENT ON TABLE " + sql() + " IS NULL",
-                alter + " RENAME TO " + Sql.name(target.table()));
+        List<String> statements = new ArrayList<>();
+        String primary = alter + " ADD CONSTRAINT " + Sql.name(key) + " PRIMARY KEY USING INDEX ";
+        found.getFirst().forEach(it -> statements.add(primary + Sql.name(it)));
+        statements.add("COMMENT ON TABLE " + sql() + " IS NULL");
+        statements.add(alter + " RENAME TO " + Sql.name(target.table()));
+        Sql.run(connection, statements.toArray(String[]::new));
         return true;
     }
 
     @Override
     public void abort(Connection connection) throws SQLException {
         Transactions.beginUninterrupted(connection);
-        lock(connection);
-        drop(connection);
+        Sql.run(connection, dropping());
         connection.commit();
     }
 
     @Override
     public void drop(Connection connection) throws SQLException {
-        Connections.run(connection, "DROP TABLE IF EXISTS " + sql() + ", " + kept().sql());
+        Sql.run(connection, "DROP TABLE IF EXISTS " + sql() + ", " + kept().sql());
     }
 
-    /**
-     * Waits until no other transaction is creating or dropping the table. The transaction of a
-     * crashed client may still be finishing.
-     */
-    void lock(Connection connection) throws SQLException {
-        Connections.run(
-                connection, "SELECT pg_advisory_xact_lock(hashtext(" + Sql.text(sql()) + "))");
+    /** The transaction of a crashed client may still be creating or dropping the table. */
+    private String dropping() {
+        return Sql.lock(sql()) + ";DROP TABLE IF EXISTS " + sql() + ", " + kept().sql();
     }
 }

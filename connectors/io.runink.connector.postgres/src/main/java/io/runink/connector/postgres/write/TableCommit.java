@@ -161,7 +161,7 @@ final class TableCommit extends StagedTable {
      * another run may have made some of them.
      */
     private void createOrChange(Connection connection) throws SQLException {
-        new StagingTable(address, address.table()).lock(connection);
+        Sql.run(connection, Sql.lock(address.sql()));
         // Unlike to_regclass, a query sees a table that was created during the wait for the lock.
         String found =
                 "SELECT FROM pg_tables WHERE schemaname = %s::name AND tablename = %s::name"
@@ -201,8 +201,7 @@ final class TableCommit extends StagedTable {
     }
 
     @Override
-    protected boolean maySkip(Connection connection) throws SQLException {
-        // The sinks of 1.0.0 and earlier could not allow skipped rows.
-        return super.maySkip(connection) || staging.sealedRows(connection).isEmpty();
+    protected boolean unchecked(Connection connection) throws SQLException {
+        return staging.comment(connection).equals("Rows of a run of Runink, until its commit");
     }
 }
