@@ -4,7 +4,9 @@ import static io.runink.tck.StepSuite.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.error.Problem;
 import io.runink.connector.s3.ObjectStore;
 import io.runink.connector.s3.TestServers;
 import io.runink.spi.connector.SinkContext;
@@ -74,6 +76,7 @@ final class PyIcebergIT {
     @TempDir Path home;
 
     private final String table = "t" + UUID.randomUUID().toString().replace("-", "");
+    private final List<Problem> warnings = new ArrayList<>();
     private int runs;
 
     private void load(String options, Contract contract, String... rows) throws IOException {
@@ -85,6 +88,7 @@ final class PyIcebergIT {
             writer.describe(contract, List.of());
             Lake.batches(contract, Lake.rows(rows), writer::write);
             prepared = writer.review(writer.prepare(), Coverage.COMPLETE).prepared();
+            warnings.addAll(writer.warnings());
         }
         Lake.commit(sink, prepared, runs);
     }
@@ -240,6 +244,42 @@ final class PyIcebergIT {
         assertThat(Lake.SERVER.table(table).properties())
                 .containsEntry(metrics + "title", "none")
                 .doesNotContainKey(metrics + "name");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aNameMappingThatCannotFollowTheSchemaIsReported() throws Exception {
+        load("mode=append", PEOPLE, "1|a");
+        Lake.SERVER
+                .table(table)
+                .updateProperties()
+                .set("schema.name-mapping.default", "{}")
+                .commit();
+
+        load("mode=append", contract("id int32", "name string", "v string"), "2|b|x");
+
+        assertThat(warnings).singleElement().asString().contains("RNK-ICEBERG-016", "[v]");
+    }
+
+    @Test
+    void floatsArePromotedInFilesWithoutFieldIds() throws Exception {
+        List<Field> fields = new ArrayList<>(contract("v float64", "kept float32").fields());
+        fields.add(
+                1,
+                new Field(
+                        "many",
+                        "many",
+                        DataType.list(DataType.parse("float64")),
+                        false,
+                        null,
+                        null));
+        Contract doubles =
+                new Contract("T", "t", "1.0.0", "", "T", fields, List.of(), null, null, null);
+        load("mode=append", doubles);
+        importFile("SELECT 0.1::float AS v, [0.1::float] AS many, 0.1::float AS kept");
+
+        assertThat(Lake.read(table, doubles, "").rows())
+                .containsExactly("0.10000000149011612|[0.10000000149011612]|0.1");
     }
 
     /** Adds a file without field IDs, as {@code add_files} does. */

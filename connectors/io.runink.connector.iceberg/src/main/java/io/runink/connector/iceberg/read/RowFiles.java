@@ -8,6 +8,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.apache.iceberg.mapping.NameMapping;
 import org.apache.iceberg.mapping.NameMappingParser;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the data files of a table according to one of its schemas. */
@@ -71,11 +73,27 @@ public final class RowFiles {
                         .filter(it -> it.type().typeId() == Type.TypeID.DOUBLE)
                         .map(it -> Integer.toString(it.fieldId()))
                         .toList());
+        List<String> paths = new ArrayList<>();
+        columns.places().forEach((id, place) -> addDoubles(schema.findType(id), "" + place, paths));
+        options.put("double-paths", paths);
         if (zone != null) {
             options.put("zone", List.of(zone));
         }
         String mapping = table.properties().get("schema.name-mapping.default");
         this.names = mapping == null ? null : NameMappingParser.fromJson(mapping);
+    }
+
+    /** In a file without field IDs, a value is identified by its column and member names. */
+    private static void addDoubles(Type type, String path, List<String> paths) {
+        if (type.typeId() == Type.TypeID.DOUBLE) {
+            paths.add(path);
+        } else if (type.isNestedType()) {
+            List<NestedField> parts = type.asNestedType().fields();
+            for (int i = 0; i < parts.size(); i++) {
+                String part = type.isStructType() ? parts.get(i).name() : Integer.toString(i);
+                addDoubles(parts.get(i).type(), path + "\0" + part, paths);
+            }
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.runink.connector.iceberg.schema;
 
+import io.runink.api.error.Problem;
+import io.runink.connector.iceberg.table.IcebergError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.TreeMap;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.mapping.MappedField;
 import org.apache.iceberg.mapping.MappingUtil;
 import org.apache.iceberg.mapping.NameMappingParser;
 import org.apache.iceberg.relocated.com.google.common.collect.Lists;
@@ -57,6 +60,38 @@ public final class SchemaChange {
         return properties.equals(table.properties())
                 ? changed
                 : changed.replaceProperties(properties);
+    }
+
+    /** Returns a warning if the name mapping of a changed table lacks any of the new names. */
+    public static List<Problem> warnings(Schema before, TableMetadata changed, String place) {
+        String json = changed.properties().get(TableProperties.DEFAULT_NAME_MAPPING);
+        List<String> unmapped =
+                changed.schema().idToName().entrySet().stream()
+                        .filter(it -> !it.getValue().equals(before.findColumnName(it.getKey())))
+                        .filter(it ->
+                                json != null
+                                        && !maps(json, changed.schema().findField(it.getKey())))
+                        .map(Map.Entry::getValue)
+                        .sorted()
+                        .toList();
+        return unmapped.isEmpty()
+                ? List.of()
+                : List.of(
+                        IcebergError.NAME_MAPPING.problem(
+                                "the name mapping of "
+                                        + place
+                                        + " cannot be extended by "
+                                        + unmapped,
+                                "correct schema.name-mapping.default before importing files"));
+    }
+
+    private static boolean maps(String json, NestedField field) {
+        try {
+            MappedField mapped = NameMappingParser.fromJson(json).find(field.fieldId());
+            return mapped != null && mapped.names().contains(field.name());
+        } catch (RuntimeException e) {
+            return false;
+        }
     }
 
     /** Adds the new names to the mapping by which files without field IDs are read. */

@@ -35,7 +35,9 @@ public enum IcebergError implements ErrorCode {
     /** Rows of a run have missing or duplicate keys. */
     KEYS("RNK-ICEBERG-014", ErrorType.USER),
     /** The table requires a change that the sink may not make. */
-    SCHEMA("RNK-ICEBERG-015", ErrorType.USER);
+    SCHEMA("RNK-ICEBERG-015", ErrorType.USER),
+    /** A warning: the name mapping could not follow a schema change. */
+    NAME_MAPPING("RNK-ICEBERG-016", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;

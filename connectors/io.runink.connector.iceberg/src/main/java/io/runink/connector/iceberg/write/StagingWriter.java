@@ -1,6 +1,7 @@
 package io.runink.connector.iceberg.write;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.error.Problem;
 import io.runink.connector.iceberg.compare.Comparison;
 import io.runink.connector.iceberg.compare.VersionTimes;
 import io.runink.connector.iceberg.schema.SchemaChange;
@@ -33,6 +34,7 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ public final class StagingWriter implements ParallelWriter {
     private @Nullable Staged staged;
     private @Nullable DataFileWriter kept;
     private List<String> added = List.of();
+    private List<Problem> warnings = List.of();
     private List<DataFile> adopted = List.of();
 
     /** The load that this writer has joined; null on the node. */
@@ -230,9 +233,17 @@ public final class StagingWriter implements ParallelWriter {
                             .toList();
         }
         PinnedTable pinned = PinnedTable.of(table);
-        return schema.sameSchema(table.schema())
-                ? pinned
-                : pinned.with(SchemaChange.apply(pinned.current(), schema));
+        if (schema.sameSchema(table.schema())) {
+            return pinned;
+        }
+        TableMetadata changed = SchemaChange.apply(pinned.current(), schema);
+        warnings = SchemaChange.warnings(table.schema(), changed, sink.place());
+        return pinned.with(changed);
+    }
+
+    @Override
+    public List<Problem> warnings() {
+        return warnings;
     }
 
     private static boolean holdsRows(@Nullable Snapshot current) {

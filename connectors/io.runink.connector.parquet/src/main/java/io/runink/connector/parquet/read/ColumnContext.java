@@ -2,8 +2,10 @@ package io.runink.connector.parquet.read;
 
 import io.runink.spi.connector.SourceColumns;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the current names of struct members by field ID; empty unless the file belongs to
  *     a table
  * @param defaults the field ID of the enclosing struct for each member that has a default
- * @param doubles the IDs of the fields that are doubles in the table, even if a file has floats
+ * @param doubles the column chunks that are doubles in the table, even if a file has floats
  */
 record ColumnContext(
         String place,
@@ -23,9 +25,30 @@ record ColumnContext(
         @Nullable ZoneId zone,
         Map<Integer, String> members,
         Map<Integer, Integer> defaults,
-        List<String> doubles) {
+        Set<Integer> doubles) {
 
     ColumnChunkReader reader(SchemaColumn primitive) {
         return new ColumnChunkReader(primitive, place, pages);
+    }
+
+    /**
+     * Finds a column's {@code doubles} by two options that only table formats set. One has field
+     * IDs. The other has paths, for files without IDs: the column's index in the contract, followed
+     * by member names or by indexes in {@link SchemaColumn#parts}, each after a NUL.
+     */
+    static Set<Integer> findDoubles(
+            SchemaColumn column, String path, Map<String, List<String>> options) {
+        Set<Integer> chunks = new HashSet<>();
+        if (column.number() == SourceColumns.NONE
+                ? options.getOrDefault("double-paths", List.of()).contains(path)
+                : options.getOrDefault("doubles", List.of()).contains("" + column.number())) {
+            chunks.add(column.chunk());
+        }
+        for (int i = 0; i < column.parts().size(); i++) {
+            SchemaColumn part = column.parts().get(i);
+            String name = column.shape() == SchemaColumn.Shape.STRUCT ? part.name() : "" + i;
+            chunks.addAll(findDoubles(part, path + "\0" + name, options));
+        }
+        return chunks;
     }
 }

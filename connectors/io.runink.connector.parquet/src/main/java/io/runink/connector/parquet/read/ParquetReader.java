@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.RowGroup;
@@ -39,9 +40,6 @@ public final class ParquetReader implements SourceReader {
 
     /** Likewise, the struct members that have a default, each as {@code FIELD_ID=STRUCT_ID}. */
     private static final String DEFAULTS = "member-defaults";
-
-    /** Likewise, the IDs of the fields that are doubles in the table. */
-    private static final String DOUBLES = "doubles";
 
     /** The number of rows that are decoded before their size is known. */
     private static final int ROWS_AT_FIRST = 64;
@@ -261,15 +259,11 @@ public final class ParquetReader implements SourceReader {
             if (places[i] != SourceColumns.NONE) {
                 SchemaColumn column = found.get(i);
                 String place = "column '" + column.name() + "' of '" + context.uri() + "'";
+                Set<Integer> doubles =
+                        ColumnContext.findDoubles(column, "" + places[i], context.options());
                 ColumnContext of =
                         new ColumnContext(
-                                place,
-                                pages,
-                                context.columns(),
-                                zone,
-                                members,
-                                defaults,
-                                context.options().getOrDefault(DOUBLES, List.of()));
+                                place, pages, context.columns(), zone, members, defaults, doubles);
                 if (column.geospatial()) {
                     warnGeospatial();
                 }

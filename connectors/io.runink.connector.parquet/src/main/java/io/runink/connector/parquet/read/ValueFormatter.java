@@ -61,8 +61,7 @@ final class ValueFormatter {
         this.meaning = LogicalValueType.of(type, column.element());
         DataType.Kind kind = (wanted == null ? meaning.declared() : wanted).kind();
         this.base64 = kind == DataType.Kind.BYTES && stored();
-        this.promoted =
-                type == Type.FLOAT && context.doubles().contains(Integer.toString(column.number()));
+        this.promoted = type == Type.FLOAT && context.doubles().contains(column.chunk());
         this.zone = wanted != null && kind == DataType.Kind.TIMESTAMP ? context.zone() : null;
         if (meaning.kind() == Kind.UNKNOWN_UNIT) {
             throw ParquetError.UNSUPPORTED.exception(
