@@ -2,6 +2,7 @@ package io.runink.agent;
 
 import io.runink.agent.commit.AttemptSweeper;
 import io.runink.agent.commit.Cancellations;
+import io.runink.agent.commit.CommitAlert;
 import io.runink.agent.commit.CommitRetries;
 import io.runink.agent.commit.DeadLetterArchive;
 import io.runink.agent.commit.DetachedQueue;
@@ -139,7 +140,7 @@ final class Agent implements RunMonitor, AutoCloseable {
                         new DeadLetterArchive(kernel.home()));
         List<CompletableFuture<Void>> attempts = new ArrayList<>();
         for (Assignment left : recover(image)) {
-            attempts.add(startAttempts(left, () -> finished(left)));
+            attempts.add(startAttempts(left, finishing(left)));
         }
         for (Assignment run : undo.runs()) {
             if (!relocated.owns(run)) {
@@ -261,7 +262,7 @@ final class Agent implements RunMonitor, AutoCloseable {
 
     /** Applies the Barn's decision to publish, discard or abandon a run, retrying on failure. */
     private void finish(Assignment assignment) {
-        retry(assignment.run(), () -> finished(assignment));
+        retry(assignment.run(), finishing(assignment));
     }
 
     private void retry(String run, CommitRetries.Attempt attempt) {
@@ -272,6 +273,11 @@ final class Agent implements RunMonitor, AutoCloseable {
             // The agent resumes this work at its next start.
             Thread.currentThread().interrupt();
         }
+    }
+
+    private CommitRetries.Attempt finishing(Assignment assignment) {
+        CommitAlert alert = new CommitAlert(barn, clock, assignment.run());
+        return () -> alert.report(finished(assignment));
     }
 
     private List<Problem> finished(Assignment assignment) throws InterruptedException {
@@ -286,7 +292,6 @@ final class Agent implements RunMonitor, AutoCloseable {
             }
             List<Problem> problems = recovery().end(record, assignment);
             if (!problems.isEmpty()) {
-                LOG.warn("run '{}' cannot be finished yet: {}", assignment.run(), problems);
                 locks.markOutstanding(
                         assignment.run(),
                         recovery().publications(record, assignment).stream()
@@ -295,7 +300,6 @@ final class Agent implements RunMonitor, AutoCloseable {
             }
             return problems;
         } catch (RuninkException e) {
-            LOG.warn("run '{}' cannot be finished yet: {}", assignment.run(), e.getMessage());
             return e.problems();
         }
     }
