@@ -95,6 +95,20 @@ final class CompletenessIT {
     }
 
     @Test
+    void rowsThatATargetHidesFromItsSinkAreReported() throws Exception {
+        scenario(SERVER.address("seen.lots"), ", " + LOGIN, "replace");
+        assertThat(herd.complete("s.dsl").path("warnings")).isEmpty();
+        SERVER.execute(
+                "INSERT INTO copied.lots VALUES (7)",
+                "ALTER TABLE copied.lots ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+                "CREATE POLICY own ON copied.lots USING (id < 7)");
+
+        assertThat(herd.complete("s.dsl").path("warnings").toString())
+                .contains("RNK-POSTGRES-027", "copied.lots");
+        assertThat(SERVER.query("TABLE copied.lots")).hasSize(7);
+    }
+
+    @Test
     void aLimitAnotherInputOrAnEmptyFileHoldsARunThatWouldDelete() throws Exception {
         herd.runi().write("in/a.csv", "id\n1\n2\n3\n4\n");
         herd.runi().write("in/b.csv", "id\n5\n6\n");

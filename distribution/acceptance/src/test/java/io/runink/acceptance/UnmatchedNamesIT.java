@@ -59,5 +59,16 @@ final class UnmatchedNamesIT {
                                 .path("warnings")
                                 .toString())
                 .contains("RNK-PARAMETER-009", "sets 'contry'");
+        assertThat(
+                        runi.run(
+                                        "receivers",
+                                        "put",
+                                        "team",
+                                        "command",
+                                        "run=/bin/true",
+                                        "--herd=shpoo")
+                                .exits(0)
+                                .err())
+                .contains("herd 'shpoo' is not known", "did you mean 'shpo'?");
     }
 }

@@ -156,7 +156,7 @@ public interface TwoPhaseWriter extends AutoCloseable {
         return new Review(prepared);
     }
 
-    /** Returns the warnings for the run's report. Called once, after {@link #review}. */
+    /** Returns the warnings for the run's report. Called after {@link #prepare} and any review. */
     default List<Problem> warnings() {
         return List.of();
     }

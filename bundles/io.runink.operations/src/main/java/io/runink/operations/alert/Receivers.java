@@ -14,6 +14,7 @@ import io.runink.service.alert.AlertService.ReceiverDetail;
 import io.runink.service.alert.AlertService.ReceiverRequest;
 import io.runink.service.context.ServiceContext;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -68,7 +69,23 @@ public record Receivers(ServiceContext context) {
                 new Receiver(name, request.channel(), settings, request.herds(), request.kinds());
         context.need(Notifier.class).check(receiver);
         context.barn().submit(new BarnCommand.PutReceiver(receiver));
+        warnOfUnknownHerds(request.herds());
         return receiver;
+    }
+
+    /** The herd may be created later, so this is not an error. */
+    private void warnOfUnknownHerds(List<String> herds) {
+        Set<String> known = context.barn().image().herds().keySet();
+        for (String herd : herds.stream().filter(it -> !known.contains(it)).toList()) {
+            String problem = "herd '" + herd + "' is not known, so it may never raise an alert";
+            String remedy =
+                    EditDistance.nearest(herd, known)
+                            .map(near -> "did you mean '" + near + "'?")
+                            .orElse("see 'runi herd list'");
+            context.caller()
+                    .listener()
+                    .warn(List.of(ServiceError.HERD_UNKNOWN.problem(problem, remedy)));
+        }
     }
 
     private static SortedMap<String, String> settings(List<String> assignments) {

@@ -87,7 +87,7 @@ public final class EngineSinks {
         SinkContext target = context.sink(connector, name, uri, StagingFile.NONE);
         List<String> folders = PreparedSink.folders(connector.service(), node.options());
         if (!folders.isEmpty()) {
-            return new PartitionedRemoteSink(name, connector.service(), target, folders);
+            return new PartitionedRemoteSink(name, connector.service(), target, folders, report);
         }
         RemoteSink sink = new RemoteSink(name, connector.service(), target);
         boolean incremental = !context.claim().complete().contains(name) || node.appends();

@@ -249,7 +249,7 @@ public final class PipelineBuilder {
                     folders.isEmpty()
                             ? remotes.open(node, connector.service(), wanted)
                             : new PartitionedRemoteSink(
-                                    node, connector.service(), wanted, folders));
+                                    node, connector.service(), wanted, folders, report));
         }
         if (FileSink.discards(uri)
                 && (!folders(node, connector).isEmpty()

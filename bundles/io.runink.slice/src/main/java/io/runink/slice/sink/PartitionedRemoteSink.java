@@ -1,7 +1,9 @@
 package io.runink.slice.sink;
 
+import io.runink.api.error.Problem;
 import io.runink.api.slice.SliceMessage.Written;
 import io.runink.slice.error.Failures;
+import io.runink.slice.pipeline.QualityReport;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
@@ -23,14 +25,21 @@ public final class PartitionedRemoteSink extends ParallelSink {
     private final SinkContext context;
     private final PartitionedRows rows;
     private final List<PreparedParts.Part> prepared = new ArrayList<>();
+    private final QualityReport report;
+    private boolean warned;
     private String load = "";
 
     /** Empty unless this is the sink of a task. */
     private String attempt = "";
 
     public PartitionedRemoteSink(
-            String node, Connector connector, SinkContext context, List<String> columns) {
+            String node,
+            Connector connector,
+            SinkContext context,
+            List<String> columns,
+            QualityReport report) {
         super(node, context.uri());
+        this.report = report;
         this.connector = connector;
         this.context = context;
         this.rows = new PartitionedRows(node, columns, LIMITS, this::begin);
@@ -85,6 +94,12 @@ public final class PartitionedRemoteSink extends ParallelSink {
             @Override
             public void end() throws IOException {
                 prepared.add(new PreparedParts.Part(folder, number, writer.prepare()));
+                // The files of a sink have the same problems.
+                if (!warned) {
+                    List<Problem> warnings = writer.warnings();
+                    warnings.forEach(report::warn);
+                    warned = !warnings.isEmpty();
+                }
                 writer.close();
             }
 

@@ -1,6 +1,7 @@
 package io.runink.connector.program;
 
 import io.runink.api.dag.DatasetUri;
+import io.runink.api.error.Problem;
 import io.runink.json.Json;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.ConnectorPlugin;
@@ -80,7 +81,12 @@ public final class SingerConnector implements Connector {
             if (given.isEmpty()) {
                 catalog.selectFields();
             }
+            // The user is not responsible for what the tap has discovered.
+            Set<String> discovered = given.isEmpty() ? catalog.unknownFields() : Set.of();
             context.option("replication-key").ifPresent(catalog::incremental);
+            catalog.unknownFields().stream()
+                    .filter(it -> !discovered.contains(it))
+                    .forEach(it -> context.columns().warn(unknownField(context, it)));
             if (given.isEmpty() && catalog.fullTable() && context.option("full").isEmpty()) {
                 warnIfLogBased(context, config);
             }
@@ -92,6 +98,12 @@ public final class SingerConnector implements Connector {
                         ? command
                         : command + " --state " + shell.file("state.json", state));
         return names;
+    }
+
+    private static Problem unknownField(SourceContext context, String name) {
+        return ProgramError.OPTION.problem(
+                "the schema of '%s' has no field '%s'".formatted(context.uri(), name),
+                "correct the name in the catalog or in 'replication-key'");
     }
 
     private static String discover(String uri, ProgramShell shell, String command)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,23 @@ final class TapCatalog {
                 .flatMap(it -> Stream.ofNullable(stream.get(it)))
                 .map(Object::toString)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the replication key and the fields with metadata that the stream's schema lacks. */
+    Set<String> unknownFields() {
+        Set<String> known = object(object(stream.get("schema")).get("properties")).keySet();
+        Set<String> named = new TreeSet<>();
+        Stream.of(stream.get("replication_key"), metadata(stream, List.of()).get("replication-key"))
+                .filter(String.class::isInstance)
+                .forEach(it -> named.add(String.valueOf(it)));
+        for (Map<String, Object> entry : objects(stream.get("metadata"))) {
+            if (entry.get("breadcrumb") instanceof List<?> crumb && crumb.size() > 1) {
+                named.add(String.valueOf(crumb.get(1)));
+            }
+        }
+        // A schema without properties allows any field.
+        named.removeIf(it -> it.isEmpty() || known.isEmpty() || known.contains(it));
+        return named;
     }
 
     boolean fullTable() {

@@ -317,4 +317,12 @@ final class SingerConnectorIT {
         assertThat(bench.file("catalog")).contains("FULL_TABLE");
         assertThat(bench.warnings).singleElement().asString().contains("LOG_BASED", "catalog=");
     }
+
+    @Test
+    void aReplicationKeyThatMatchesNoFieldIsReported() throws IOException {
+        bench.option("replication-key", "udpated");
+        read("record 1");
+
+        assertThat(bench.warnings).singleElement().asString().contains("has no field 'udpated'");
+    }
 }
