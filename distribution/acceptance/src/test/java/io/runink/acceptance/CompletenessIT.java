@@ -185,6 +185,7 @@ final class CompletenessIT {
         for (String sql :
                 List.of(
                         "SELECT ({day})::text",
+                        "SELECT 'load #1', 1 # 2, ({day})::text",
                         "DO $$ BEGIN PERFORM {day-1}; END $$",
                         "SELECT j #>> '{month}' FROM t")) {
             herd.runi().write("t.sql", "SELECT '{day}', $$ {day} $$; -- {day}\n" + sql);

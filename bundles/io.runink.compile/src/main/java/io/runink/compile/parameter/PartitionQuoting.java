@@ -16,16 +16,19 @@ import java.util.regex.Pattern;
 final class PartitionQuoting {
 
     /**
-     * Excludes placeholders next to a quote or within a name, and lines that MySQL treats as
-     * comments. The SQL lexer does not know every dialect's quotes, and valid code must not be
-     * rejected.
+     * Excludes placeholders next to a quote or within a name. The SQL lexer does not know every
+     * dialect's quotes, and valid code must not be rejected.
      */
     private static final Pattern STANDALONE =
+            Pattern.compile("(?<![\\w'\"`/])\\{(?:hour|day|month)(?:[+-]\\d{1,3})?}(?![\\w'\"`])");
+
+    /**
+     * Matches MySQL's strings, in which a backslash escapes a quote, its names and its comments.
+     */
+    private static final Pattern MYSQL_TEXT =
             Pattern.compile(
-                    "(?m)(?:^|\\s)#(?![>-]).*"
-                            + "|(?<![\\w'\"`/])(\\{(?:hour|day|month)(?:[+-]\\d{1,3})?})(?![\\w'\"`"
-                            + "]"
-                            + ")");
+                    "(?s)'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`"
+                            + "|(?:#|--(?=\\s))[^\n]*+|/\\*.*?\\*/");
 
     /**
      * Matches the delimiters of a block or function body, whose content is code rather than a
@@ -41,14 +44,19 @@ final class PartitionQuoting {
     private PartitionQuoting() {}
 
     static void check(
-            ParameterSyntax syntax, String text, IntFunction<Location> place, Problems problems) {
+            ParameterSyntax syntax,
+            boolean mysql,
+            String text,
+            IntFunction<Location> place,
+            Problems problems) {
         String code = syntax == ParameterSyntax.SQL ? withoutBlockQuotes(text) : text;
-        BitSet literal = syntax.literals(code);
-        // In MySQL, a backslash escapes a quote.
-        literal.or(syntax.literals(code.replace("\\'", "  ")));
+        BitSet literal = mysql ? new BitSet() : syntax.literals(code);
+        if (mysql) {
+            MYSQL_TEXT.matcher(code).results().forEach(it -> literal.set(it.start(), it.end()));
+        }
         for (Matcher found = STANDALONE.matcher(code); found.find(); ) {
-            String placeholder = found.group(1);
-            if (placeholder != null && !literal.get(found.start())) {
+            String placeholder = found.group();
+            if (!literal.get(found.start())) {
                 problems.add(
                         ParameterError.MISPLACED,
                         place.apply(found.start()),

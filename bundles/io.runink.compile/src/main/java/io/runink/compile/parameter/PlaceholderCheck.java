@@ -186,10 +186,14 @@ public final class PlaceholderCheck {
             // The content of a task's file has already replaced its name.
             Optional<String> file = tag.text(key + ".name");
             SourceText origin = new SourceText(file.orElse(text.text()), text.argument(), 0, 0);
-            quoting(new QueryText(text.text(), origin, file.isPresent(), places, Map.of()));
+            quoting(tag, new QueryText(text.text(), origin, file.isPresent(), places, Map.of()));
         } else if (scheme(tag).equals("https") && Set.of("poll", "until", "fail").contains(key)) {
             PartitionQuoting.check(
-                    ParameterSyntax.CEL, text.text(), it -> text.place(places, it), problems);
+                    ParameterSyntax.CEL,
+                    false,
+                    text.text(),
+                    it -> text.place(places, it),
+                    problems);
         }
     }
 
@@ -205,7 +209,7 @@ public final class PlaceholderCheck {
             // The type checker reports the errors in reading the file.
             new QueryFiles(request, Map.of(), places, new Problems())
                     .read(arguments)
-                    .ifPresent(it -> code(ParameterSyntax.SQL, it.sql(), it::place, false));
+                    .ifPresent(it -> code(ParameterSyntax.SQL, it.sql(), it::place));
         } else if (has(expressions(step), text)) {
             expression(text);
         } else {
@@ -235,13 +239,17 @@ public final class PlaceholderCheck {
     }
 
     private void expression(SourceText text) {
-        code(ParameterSyntax.CEL, text.text(), offset -> text.place(places, offset), false);
+        code(ParameterSyntax.CEL, text.text(), offset -> text.place(places, offset));
+    }
+
+    private void code(ParameterSyntax syntax, String code, IntFunction<Location> place) {
+        PartitionQuoting.check(syntax, false, code, place, problems);
+        parameters(syntax, code, place, false);
     }
 
     /** Outside of strings, a single name in braces is not valid in either language. */
-    private void code(
+    private void parameters(
             ParameterSyntax syntax, String code, IntFunction<Location> place, boolean lenient) {
-        PartitionQuoting.check(syntax, code, place, problems);
         for (Reference it : references(syntax, code).toList()) {
             boolean known = declared.contains(it.name());
             if (known && it.quoted()) {
@@ -262,13 +270,13 @@ public final class PlaceholderCheck {
         if (query == null) {
             return;
         }
+        if (BINDING.contains(scheme)) {
+            quoting(tag, query);
+        }
         // The strings of other dialects cannot be recognized with certainty.
         if (scheme.equals("postgres") || (!declared.isEmpty() && BINDING.contains(scheme))) {
-            code(ParameterSyntax.SQL, query.sql(), query::place, !strict);
+            parameters(ParameterSyntax.SQL, query.sql(), query::place, !strict);
             return;
-        }
-        if (BINDING.contains(scheme)) {
-            quoting(query);
         }
         references(ParameterSyntax.SQL, query.sql())
                 .filter(it -> declared.contains(it.name()))
@@ -293,8 +301,13 @@ public final class PlaceholderCheck {
         return Optional.empty();
     }
 
-    private void quoting(QueryText query) {
-        PartitionQuoting.check(ParameterSyntax.SQL, query.sql(), query::place, problems);
+    private void quoting(Tag tag, QueryText query) {
+        PartitionQuoting.check(
+                ParameterSyntax.SQL, mysql(tag), query.sql(), query::place, problems);
+    }
+
+    private boolean mysql(Tag tag) {
+        return Set.of("mysql", "mariadb").contains(scheme(tag));
     }
 
     private void uri(SourceText text, boolean source) {
