@@ -7,6 +7,8 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeState;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.api.slice.SinkTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -126,12 +128,20 @@ public final class AttemptSweeper implements AutoCloseable {
             if (entry == null || active.test(entry.run()) || !due(entry, image)) {
                 continue;
             }
-            List<Problem> problems = undo.undo(entry, sinks);
+            List<Problem> problems = undo.undo(entry, sinks, tasks(entry, image));
             if (!problems.isEmpty()) {
                 LOG.warn("attempt '{}' cannot be undone yet: {}", name, problems);
                 undo.handOver(entry);
             }
         }
+    }
+
+    /** A run that has failed with publications was committed, and then discarded. */
+    private static List<SinkTask> tasks(Assignment entry, BarnImage image) {
+        RunRecord run = image.runs().get(entry.run());
+        return run != null && run.status() == RunStatus.FAILED
+                ? SinkFinisher.discards(entry, run.publications())
+                : SinkFinisher.aborts(entry);
     }
 
     private boolean worker() {

@@ -53,10 +53,12 @@ public final class CommitAlert {
             return;
         }
         RunOrigin origin = record.origin();
-        String about =
+        String name =
                 origin == null || origin.deployment().isEmpty()
                         ? record.scenario()
                         : origin.deployment();
+        // Alerts of one kind and subject are merged, and a missed deadline must not hide this one.
+        String about = name + " (commit)";
         String text =
                 "run %s is still %s: %s: %s; %s"
                         .formatted(

@@ -260,6 +260,7 @@ public final class Recovery {
             return notUndone;
         } else {
             // It stays in the undo log, so the run need not wait for an unreachable system.
+            undo.revokeLater(assignment, tasks);
             LOG.warn("run '{}' is discarded, but {}", run.run(), notUndone.getFirst().message());
         }
         if (committed) {

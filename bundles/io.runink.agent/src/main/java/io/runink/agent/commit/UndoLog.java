@@ -7,6 +7,7 @@ import io.runink.agent.output.StagedRows;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.Assignment;
+import io.runink.api.slice.SinkTask;
 import io.runink.json.Json;
 import io.runink.support.AtomicFiles;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,15 +125,27 @@ public final class UndoLog {
     /** Removes the data that an attempt left in external systems, and then its entries. */
     public List<Problem> undo(Assignment assignment, SinkFinisher sinks)
             throws InterruptedException {
+        return undo(assignment, sinks, SinkFinisher.aborts(assignment));
+    }
+
+    List<Problem> undo(Assignment assignment, SinkFinisher sinks, List<SinkTask> tasks)
+            throws InterruptedException {
         if (assignment.attempt() != null) {
             // The run may have ended on a node that could not reach its staged files.
             StagedFiles.discard(assignment);
         }
-        List<Problem> problems = sinks.finish(assignment, SinkFinisher.aborts(assignment));
+        List<Problem> problems = sinks.finish(assignment, tasks);
         if (problems.isEmpty()) {
             end(assignment);
         }
         return problems;
+    }
+
+    /** Records that an attempt has moved, so that its commit is revoked before it is undone. */
+    void revokeLater(@Nullable Assignment moved, List<SinkTask> tasks) throws InterruptedException {
+        if (moved != null && tasks.stream().anyMatch(it -> it.revoked() != null)) {
+            begin(moved);
+        }
     }
 
     /** Removes an attempt from the log, on all nodes. */

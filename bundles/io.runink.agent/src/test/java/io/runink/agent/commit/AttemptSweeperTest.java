@@ -13,6 +13,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.api.slice.SinkTask;
 import io.runink.barn.state.testing.InMemoryBarn;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +40,7 @@ final class AttemptSweeperTest {
     @TempDir Path home;
 
     private final InMemoryBarn barn = new InMemoryBarn();
+    private final List<SinkTask> tasks = new ArrayList<>();
     private final List<String> aborted = new ArrayList<>();
 
     /** The files that other nodes have. */
@@ -98,7 +102,8 @@ final class AttemptSweeperTest {
     void start() {
         undo = new UndoLog(home, new RunReplica(home, barn, new Replica()));
         SinkFinisher sinks =
-                (assignment, _, _) -> {
+                (assignment, given, _) -> {
+                    tasks.addAll(given);
                     aborted.add(assignment.stagingName());
                     return failure;
                 };
@@ -197,5 +202,33 @@ final class AttemptSweeperTest {
         assertThat(aborted).hasSize(3);
         assertThat(undo.contains(own)).isFalse();
         assertThat(replicated).containsExactly("undo/attempts/" + own.stagingName() + ".json");
+    }
+
+    @Test
+    void aRevocationThatFailedIsRetriedBeforeTheAbort() throws Exception {
+        String uri = "store://h:1/t";
+        attempt(
+                new Assignment("r1", "lost", PLAN, 0)
+                        .resolved(new TreeMap<>(Map.of("sink", uri)), home.toString())
+                        .movable());
+        barn.replay(new BarnRecord.RunMoved("r1", barn.node(), 0));
+        List<SinkTask> revoking = List.of(new SinkTask("sink", uri, null, "state"));
+        undo.revokeLater(barn.image().assignments().get("r1"), revoking);
+        barn.replay(
+                new BarnRecord.RunOpened(
+                        new RunRecord(
+                                "r1",
+                                "h",
+                                "s",
+                                "sha256:00",
+                                List.of(),
+                                Instant.EPOCH,
+                                RunStatus.FAILED,
+                                List.of(new RunRecord.Publication("state", uri, "")),
+                                null)));
+
+        sweep(2);
+
+        assertThat(tasks).isEqualTo(revoking);
     }
 }
