@@ -1,7 +1,6 @@
 package io.runink.relational;
 
 import io.runink.spi.connector.SinkContext;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -33,11 +32,6 @@ public final class SinkOptions {
     /** Returns the specified mode, which only an empty table may omit. */
     public static Optional<Mode> mode(SinkContext context) {
         return context.option("mode").map(it -> Mode.valueOf(it.toUpperCase(Locale.ROOT)));
-    }
-
-    /** Returns the specified upsert key, or an empty list. */
-    public static List<String> key(SinkContext context) {
-        return context.options().getOrDefault("key", List.of());
     }
 
     public static boolean maySkip(SinkContext context) {

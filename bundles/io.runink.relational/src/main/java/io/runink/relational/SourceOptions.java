@@ -1,6 +1,7 @@
 package io.runink.relational;
 
 import io.runink.spi.connector.SourceContext;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +96,7 @@ public final class SourceOptions {
 
     public static Optional<Duration> lag(SourceContext context, TableUri uri) {
         Optional<String> text = context.option(LAG_NAME);
-        Optional<Duration> lag = text.flatMap(LagParser::parse);
+        Optional<Duration> lag = text.flatMap(SourceOptions::duration);
         if (text.isPresent() && lag.isEmpty()) {
             throw SqlError.OPTION.at(
                     uri,
@@ -103,5 +104,16 @@ public final class SourceOptions {
                     "write it as 90s, 5m, 1h or PT1H30M");
         }
         return lag;
+    }
+
+    /** Parses a duration such as {@code 90s} or {@code PT1H30M}; empty if it is negative. */
+    private static Optional<Duration> duration(String text) {
+        String iso =
+                text.replaceFirst("^\\d{1,9}[smh]$", "PT$0").replaceFirst("^\\d{1,9}d$", "P$0");
+        try {
+            return Optional.of(Duration.parse(iso)).filter(it -> !it.isNegative());
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
     }
 }

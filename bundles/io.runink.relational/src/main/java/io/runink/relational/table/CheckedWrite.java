@@ -34,4 +34,10 @@ public record CheckedWrite(List<String> statements, Evidence evidence) {
         }
         return counts;
     }
+
+    public CheckedWrite also(Evidence more) {
+        return new CheckedWrite(
+                statements,
+                (on, counts) -> Math.max(evidence.skipped(on, counts), more.skipped(on, counts)));
+    }
 }

@@ -41,8 +41,8 @@ public record ModeStatements(
         /** Quotes the name of a column. */
         String name(String column);
 
-        /** Returns the condition that the rows of two aliases agree in a column of the key. */
-        String sameKey(String column, String one, String other);
+        /** Returns the condition that {@code s} and {@code t} agree in a column of the key. */
+        String sameKey(String column);
 
         /** Returns the condition, never null, that {@code s} and {@code t} have equal values. */
         String same(List<String> columns);
@@ -122,7 +122,7 @@ public record ModeStatements(
                                 values.isEmpty() ? "1 = 0" : changed(values),
                                 staging,
                                 target,
-                                on("s", "t"),
+                                on(),
                                 current());
         List<String> found = Connections.rows(connection, select).getFirst();
         long matched = Long.parseLong(found.getFirst());
@@ -146,7 +146,7 @@ public record ModeStatements(
         return options.at()
                 .map(it ->
                         "EXISTS (SELECT 1 FROM %s t WHERE %s AND %s AND %s)"
-                                .formatted(target, on("s", "t"), current(), newer(it)));
+                                .formatted(target, on(), current(), newer(it)));
     }
 
     /** Returns the statements that insert and update rows, in order. */
@@ -191,7 +191,7 @@ public record ModeStatements(
                 + " (SELECT 1 FROM %s t WHERE %s AND %s AND NOT (%s))"
                         .formatted(
                                 target,
-                                on("s", "t"),
+                                on(),
                                 current(),
                                 values().isEmpty() ? "1 = 0" : changed(values()));
     }
@@ -218,7 +218,7 @@ public record ModeStatements(
         }
         String select =
                 "SELECT %s FROM %s s WHERE NOT EXISTS (SELECT 1 FROM %s t WHERE %s)"
-                        .formatted(selected, staging, target, on("s", "t"));
+                        .formatted(selected, staging, target, on());
         steps.add(new Step(sql.insert(target, names, select), Effect.INSERTED));
         return steps;
     }
@@ -237,7 +237,7 @@ public record ModeStatements(
         // A version starts no earlier than the end of the last one, so periods never overlap.
         String start =
                 "GREATEST(%s, COALESCE((SELECT max(t.%s) FROM %s t WHERE %s), %s))"
-                        .formatted(time, sql.name(VALID_TO), target, on("s", "t"), time);
+                        .formatted(time, sql.name(VALID_TO), target, on(), time);
         String select =
                 "SELECT %s, %s FROM %s s WHERE NOT EXISTS (SELECT 1 FROM %s t WHERE %s AND %s)"
                         .formatted(
@@ -245,7 +245,7 @@ public record ModeStatements(
                                 start,
                                 staging,
                                 target,
-                                on("s", "t"),
+                                on(),
                                 current());
         String names = join(columns, ", ", sql::name) + ", " + sql.name(VALID_FROM);
         steps.add(new Step(sql.insert(target, names, select), Effect.INSERTED));
@@ -253,7 +253,7 @@ public record ModeStatements(
     }
 
     private Step update(String set, String where, Effect effect) {
-        return new Step(sql.updateJoin(target, staging, on("s", "t"), set, where), effect);
+        return new Step(sql.updateJoin(target, staging, on(), set, where), effect);
     }
 
     /** A row can become older than the current version between its check and the commit. */
@@ -290,12 +290,12 @@ public record ModeStatements(
     public String missing() {
         String absent = " AND NOT EXISTS (SELECT 1 FROM %s s WHERE %s)";
         return current()
-                + absent.formatted(staging, on("s", "t"))
-                + kept.map(it -> absent.formatted(it, on("s", "t"))).orElse("");
+                + absent.formatted(staging, on())
+                + kept.map(it -> absent.formatted(it, on())).orElse("");
     }
 
-    private String on(String one, String other) {
-        return join(key, " AND ", it -> sql.sameKey(it, one, other));
+    private String on() {
+        return join(key, " AND ", sql::sameKey);
     }
 
     private static String join(List<String> names, String between, Function<String, String> each) {

@@ -77,7 +77,7 @@ public record TableOptions(
                 mode,
                 SchemaPolicy.valueOf(
                         context.option("schema").orElse("check").toUpperCase(Locale.ROOT)),
-                SinkOptions.key(context),
+                context.options().getOrDefault("key", List.of()),
                 context.option("deleted"),
                 context.options().getOrDefault("track", List.of()),
                 context.option("at"),

@@ -54,7 +54,7 @@ final class QueryWait implements Task {
         long checks = Long.parseLong(state[0]) + 1;
         Problem problem;
         try {
-            Connection connection = session.open();
+            Connection connection = session.open(false);
             database.begin(connection, Database.Mode.READ_ONLY);
             return session.execute(connection, query, this::holds) > 0
                     ? new TaskResult.Done(

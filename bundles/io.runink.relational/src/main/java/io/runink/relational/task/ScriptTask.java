@@ -101,7 +101,7 @@ final class ScriptTask implements Task {
         }
         Connection connection;
         try {
-            connection = session.open();
+            connection = session.open(false);
         } catch (RuninkException e) {
             return new TaskResult.Failed(e.problems().getFirst(), false);
         }

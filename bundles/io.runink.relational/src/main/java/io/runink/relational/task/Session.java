@@ -41,11 +41,6 @@ final class Session implements AutoCloseable {
         this.context = context;
     }
 
-    /** Replaces the connection with a new one. */
-    Connection open() {
-        return open(false);
-    }
-
     /** Replaces the connection, optionally with one from {@link Database#openExact}. */
     Connection open(boolean exact) {
         this.exact = exact;

@@ -166,6 +166,7 @@ public record CompatibleServer(String name, String mode, int port, Dialect diale
         int port = door(Server.createTcpServer("-tcpPort", "0", "-tcpDaemon").start().getPort());
         String name = "kit" + port;
         Map<Sql, String> statements = new TreeMap<>(real.statements().others());
+        statements.put(Sql.ROW_SECURITY, "SELECT 1 WHERE UPPER(?) = 'PUBLIC' AND ? = 'filtered'");
         statements.putAll(others);
         Driver driver =
                 new Driver(

@@ -7,9 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.contract.Contract;
 import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.connector.jdbc.write.StagingGroup;
+import io.runink.relational.Connections;
+import io.runink.relational.Login;
 import io.runink.spi.connector.SourceReader;
 import io.runink.tck.Promise;
 import io.runink.tck.RemotePromises;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -158,5 +164,37 @@ final class OracleConnectorIT {
             assertThat(Datasets.all(reader, column).all())
                     .containsExactly("ID|int64|false", "At|timestamp|true");
         }
+    }
+
+    /** Oracle's driver commits when it is closed, which H2 does not. */
+    @Test
+    void failedWorkIsRolledBackBeforeTheConnectionIsClosed() throws Exception {
+        server.execute("CREATE TABLE closing AS SELECT 1 AS id");
+        Connection real = server.connect();
+        real.setAutoCommit(false);
+        InvocationHandler oracle =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("close")) {
+                        real.commit();
+                    }
+                    return method.invoke(real, arguments);
+                };
+        Connection connection =
+                (Connection)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Connection.class},
+                                oracle);
+        Login login = new StagingGroup(server.dialect()).login(datasets.sink("closing", "closing"));
+
+        assertThatThrownBy(() ->
+                        login.run(
+                                connection,
+                                it ->
+                                        Connections.run(
+                                                it, "DELETE FROM closing", "DELETE FROM absent")))
+                .hasMessageContaining("RNK-JDBC-009");
+
+        assertThat(server.query("SELECT id FROM closing")).containsExactly("1");
     }
 }

@@ -5,11 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.contract.Contract;
+import io.runink.connector.jdbc.read.GroupSnapshot;
 import io.runink.connector.jdbc.server.JdbcError;
+import io.runink.spi.connector.Network;
+import io.runink.spi.connector.SourceColumns;
+import io.runink.spi.connector.SourceContext;
+import io.runink.spi.connector.SplitSource;
+import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.tck.Promise;
 import io.runink.tck.RemotePromises;
+import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,5 +223,47 @@ final class SqlServerConnectorIT {
                 .hasMessageContainingAll("RNK-JDBC-030", "skipped 1 row");
         assertThat(server.query("SELECT id FROM diverted ORDER BY id"))
                 .containsExactly("1", "7", "8");
+
+        server.execute("ALTER TABLE diverted ADD UNIQUE (id)");
+        try (TwoPhaseWriter writer =
+                datasets.connector()
+                        .writer(datasets.sink("diverted", "diverted-3", "mode=upsert", "key=id"))) {
+            Datasets.write(List.of(row("1", "x")), PAIRS, writer::write);
+            assertThat(writer.warnings()).singleElement().asString().contains("RNK-JDBC-032");
+        }
+    }
+
+    @Test
+    void aPolicyMakesASourceIncomplete() throws Exception {
+        server.execute("CREATE TABLE filtered (id int, name nvarchar(9))");
+        List<Object> gaps = new ArrayList<>();
+        SourceColumns plain = SourceColumns.of(PAIRS);
+        InvocationHandler recorder =
+                (_, method, arguments) ->
+                        method.getName().equals("incomplete")
+                                ? gaps.add(arguments[0])
+                                : method.invoke(plain, arguments);
+        SourceColumns columns =
+                (SourceColumns)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {SourceColumns.class},
+                                recorder);
+        SourceContext source =
+                new SourceContext(
+                        datasets.address("filtered"),
+                        InputStream.nullInputStream(),
+                        PAIRS,
+                        Map.of(),
+                        Datasets.password(MariadbServer.PASSWORD),
+                        Network.NONE,
+                        Datasets.options(),
+                        columns);
+
+        try (SplitSource splits = GroupSnapshot.single(source, server.dialect())) {
+            splits.open(0).close();
+        }
+
+        assertThat(gaps).singleElement().asString().contains("RNK-JDBC-032", "row-level security");
     }
 }

@@ -21,37 +21,35 @@ public final class OracleDialect {
                     + " NLS_TIMESTAMP_TZ_FORMAT = 'YYYY-MM-DD HH24:MI:SS.FF'"
                     + " NLS_NUMERIC_CHARACTERS = '.,' DDL_LOCK_TIMEOUT = 60";
 
-    private static final Statements STATEMENTS =
-            new Statements(
-                    List.of(SESSION),
-                    // A pending lock blocks writers, so wait only briefly.
-                    List.of("LOCK TABLE {target} IN SHARE MODE WAIT 5"),
-                    Map.of(
-                            Sql.SNAPSHOT,
-                            "SET TRANSACTION READ ONLY",
+    private static final Map<Sql, String> OTHERS =
+            Map.ofEntries(
+                    entry(Sql.SNAPSHOT, "SET TRANSACTION READ ONLY"),
+                    entry(
                             Sql.NOW,
                             "SELECT TO_CHAR(SYSTIMESTAMP AT TIME ZONE '+00:00',"
-                                    + " 'YYYY-MM-DD HH24:MI:SS.FF6') FROM DUAL",
+                                    + " 'YYYY-MM-DD HH24:MI:SS.FF6') FROM DUAL"),
+                    entry(
                             Sql.REPLICA,
-                            "SELECT 1 FROM DUAL"
-                                    + " WHERE SYS_CONTEXT('USERENV', 'DATABASE_ROLE') <> 'PRIMARY'",
-                            Sql.EXACT,
-                            "NLSSORT({value}, 'NLS_SORT=BINARY')",
-                            Sql.MOMENT,
-                            "TIMESTAMP '{time}'",
+                            "SELECT 1 FROM DUAL WHERE"
+                                    + " SYS_CONTEXT('USERENV', 'DATABASE_ROLE') <> 'PRIMARY'"),
+                    entry(Sql.EXACT, "NLSSORT({value}, 'NLS_SORT=BINARY')"),
+                    entry(Sql.MOMENT, "TIMESTAMP '{time}'"),
+                    entry(
                             Sql.LIKE,
                             "CREATE TABLE {staging} AS SELECT {columns} FROM {target}"
-                                    + " WHERE 1 = 0",
-                            Sql.UPDATE,
-                            MergeStatement.TEXT,
+                                    + " WHERE 1 = 0"),
+                    entry(Sql.UPDATE, Statements.MERGE),
+                    entry(
                             Sql.SCHEMAS,
                             "SELECT username FROM all_users u WHERE oracle_maintained = 'N'"
                                     + " AND EXISTS (SELECT 1 FROM all_objects o"
                                     + " WHERE o.owner = u.username"
-                                    + " AND o.object_type IN ('TABLE', 'VIEW'))",
+                                    + " AND o.object_type IN ('TABLE', 'VIEW'))"),
+                    entry(
                             Sql.SIZES,
                             "SELECT table_name, num_rows, num_rows * avg_row_len FROM all_tables"
-                                    + " WHERE owner = ?",
+                                    + " WHERE owner = ?"),
+                    entry(
                             Sql.ENCODINGS,
                             // One encoding applies to all but the national types.
                             "SELECT '*', DECODE(value, 'WE8MSWIN1252', 'windows-1252',"
@@ -62,7 +60,19 @@ public final class OracleDialect {
                                     + " 'CL8MSWIN1251', 'windows-1251', 'US-ASCII')"
                                     + " FROM nls_database_parameters"
                                     + " WHERE parameter = 'NLS_CHARACTERSET'"
-                                    + " AND value NOT IN ('AL32UTF8', 'UTF8')"));
+                                    + " AND value NOT IN ('AL32UTF8', 'UTF8')"),
+                    entry(
+                            Sql.ROW_SECURITY,
+                            "SELECT 1 FROM all_policies WHERE sel = 'YES' AND"
+                                    + " enable = 'YES' AND object_owner = ?"
+                                    + " AND object_name = ?"));
+
+    private static final Statements STATEMENTS =
+            new Statements(
+                    List.of(SESSION),
+                    // A pending lock blocks writers, so wait only briefly.
+                    List.of("LOCK TABLE {target} IN SHARE MODE WAIT 5"),
+                    OTHERS);
 
     private static final List<ColumnType> TYPES =
             List.of(

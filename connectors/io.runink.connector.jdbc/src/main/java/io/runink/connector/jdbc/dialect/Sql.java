@@ -61,6 +61,8 @@ public enum Sql {
     NUMBERED,
     /** Returns a row if the table given as a parameter has an INSTEAD OF trigger. */
     INSTEAD_OF,
+    /** Returns a row if a visible policy filters the table with the given schema and name. */
+    ROW_SECURITY,
     /** Returns a row if the table given as a parameter supports transactions. */
     TRANSACTIONAL,
     /** Returns the schemas that contain user tables, in databases that have schemas. */

@@ -51,11 +51,18 @@ public final class SqlServerDialect {
                                     "SELECT {columns} INTO {staging} FROM {target} WHERE 1 = 0"
                                             + " UNION ALL"
                                             + " SELECT {columns} FROM {target} WHERE 1 = 0"),
-                            entry(Sql.UPDATE, MergeStatement.TEXT + ";"),
+                            entry(Sql.UPDATE, Statements.MERGE + ";"),
                             entry(
                                     Sql.INSTEAD_OF,
                                     "SELECT 1 FROM sys.triggers WHERE parent_id = OBJECT_ID(?)"
                                             + " AND is_instead_of_trigger = 1 AND is_disabled = 0"),
+                            entry(
+                                    Sql.ROW_SECURITY,
+                                    "SELECT 1 FROM sys.security_predicates f JOIN"
+                                            + " sys.security_policies p ON f.object_id ="
+                                            + " p.object_id WHERE is_enabled = 1 AND"
+                                            + " predicate_type = 0 AND target_object_id ="
+                                            + " OBJECT_ID(QUOTENAME(?) + '.' + QUOTENAME(?))"),
                             entry(Sql.NUMBERED, "SET IDENTITY_INSERT {target} ON"),
                             entry(
                                     Sql.SCHEMAS,

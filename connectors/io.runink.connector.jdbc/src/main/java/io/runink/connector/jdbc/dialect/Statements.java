@@ -15,6 +15,11 @@ import java.util.regex.Pattern;
  */
 public record Statements(List<String> session, List<String> share, Map<Sql, String> others) {
 
+    /** The standard form of {@link Sql#UPDATE}. */
+    static final String MERGE =
+            "MERGE INTO {target} t USING {staging} s ON ({match} AND {condition})"
+                    + " WHEN MATCHED THEN UPDATE SET {assignments}";
+
     private static final Pattern NAME = Pattern.compile("\\{([a-z]+)}");
 
     /** Returns a statement, or an empty string if the database does not need it. */

@@ -3,6 +3,7 @@ package io.runink.connector.jdbc.read;
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
+import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.connector.jdbc.server.TableMetadata.Facts;
@@ -97,8 +98,14 @@ record CatalogEntries(Connection connection, DatasetUri address) {
         }
     }
 
-    /** Reports the tables of a MySQL or MariaDB database that no source reads. */
+    /** Reports the rows that a policy may hide, and the tables that no source reads. */
     void reportUnread(SourceContext context, Set<String> read) throws SQLException {
+        String schema = String.valueOf(TableMetadata.of(connection, address).schema());
+        if (!rows(Sql.ROW_SECURITY, schema, address.table()).isEmpty()) {
+            String problem = "row-level security applies to " + address.place();
+            String remedy = "if the user may see all the rows that you need, add complete=true";
+            context.columns().incomplete(JdbcError.UNVERIFIED.problem(problem, remedy));
+        }
         UnreadTables warning = new UnreadTables(context, address);
         if (warning.wanted()) {
             SortedMap<String, String> unread = new TreeMap<>();

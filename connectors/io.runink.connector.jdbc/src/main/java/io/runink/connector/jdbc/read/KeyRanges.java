@@ -66,12 +66,8 @@ record KeyRanges(String key, long first, long last, long width) {
                 return Optional.empty();
             }
             long spread = last.longValueExact() - first.longValueExact();
-            return Optional.of(
-                    new KeyRanges(
-                            key,
-                            first.longValueExact(),
-                            last.longValueExact(),
-                            Math.max(splitKeys, spread / RANGES_MAX + 1)));
+            long width = Math.max(splitKeys, spread / RANGES_MAX + 1);
+            return Optional.of(new KeyRanges(key, first.longValue(), last.longValue(), width));
         }
     }
 

@@ -25,13 +25,10 @@ public record Encodings(Map<String, CharsetEncoder> columns) {
         if (select.isEmpty()) {
             return new Encodings(columns);
         }
-        Connections.rows(connection, Statements.fill(select, "target", literal(address.sql())))
+        String literal = address.sql().replace("'", "''");
+        Connections.rows(connection, Statements.fill(select, "target", literal))
                 .forEach(it -> columns.put(it.getFirst(), encoder(it.getLast())));
         return new Encodings(columns);
-    }
-
-    private static String literal(String name) {
-        return name.replace("'", "''");
     }
 
     /** Returns an encoder, using ASCII if Java does not support the encoding. */

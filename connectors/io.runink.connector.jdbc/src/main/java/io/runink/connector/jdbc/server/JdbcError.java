@@ -67,7 +67,9 @@ public enum JdbcError implements ErrorCode {
     /** The server did not change some of the rows that a commit had to change. */
     ROWS_SKIPPED("RNK-JDBC-030", ErrorType.USER),
     /** A warning: a group of sources lacks tables that it should read. */
-    TABLES_UNREAD("RNK-JDBC-031", ErrorType.USER);
+    TABLES_UNREAD("RNK-JDBC-031", ErrorType.USER),
+    /** A warning: a policy or trigger limits what can be read or verified. */
+    UNVERIFIED("RNK-JDBC-032", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;

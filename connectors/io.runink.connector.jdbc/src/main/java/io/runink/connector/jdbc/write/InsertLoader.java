@@ -2,6 +2,7 @@ package io.runink.connector.jdbc.write;
 
 import io.runink.api.contract.Contract;
 import io.runink.connector.jdbc.dialect.DialectFeature;
+import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.Encodings;
 import io.runink.connector.jdbc.server.JdbcConfiguration;
@@ -120,6 +121,10 @@ final class InsertLoader implements SinkDialect.Loader {
         if (table.exists()) {
             new StagingChecks(connection, staging).target(options.mode());
             sink.requireMode();
+        }
+        if (options.keyed() && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
+            String problem = "an INSTEAD OF trigger of " + address.place() + " may skip updates";
+            sink.warn(JdbcError.UNVERIFIED.problem(problem, "check the table with 'runi verify'"));
         }
         return plan;
     }

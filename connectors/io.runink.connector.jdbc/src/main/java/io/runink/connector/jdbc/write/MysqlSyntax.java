@@ -71,8 +71,8 @@ record MysqlSyntax(TablePlan plan, String now) implements ModeStatements.Syntax 
 
     /** Uses the index's collation. The writer rejects keys that are equal only under it. */
     @Override
-    public String sameKey(String column, String one, String other) {
-        return one + "." + name(column) + " = " + other + "." + name(column);
+    public String sameKey(String column) {
+        return "s." + name(column) + " = t." + name(column);
     }
 
     @Override

@@ -111,19 +111,18 @@ final class TableCommit extends StagedTable {
         }
     }
 
-    /** An INSTEAD OF trigger counts the rows that it receives, so only the size is evidence. */
+    /** An INSTEAD OF trigger counts the rows that it receives, so the size is checked too. */
     private void planBySize(Connection connection, ModeStatements modes) throws SQLException {
         String size = "SELECT count(*) FROM " + address.sql();
         boolean replaces = options.mode() == Mode.REPLACE;
         long added = Connections.count(connection, "SELECT count(*)" + staging.added(modes.key()));
         long expected = added + (replaces ? 0 : Connections.count(connection, size));
-        CheckedWrite.Evidence evidence =
+        CheckedWrite.Evidence bySize =
                 (on, _) -> {
                     long lacking = expected - Connections.count(on, size);
                     return replaces ? Math.abs(lacking) : lacking;
                 };
-        List<String> statements = staging.insert(modes, 0, "1 = 1").statements();
-        planInsert(connection, modes, _ -> new CheckedWrite(statements, evidence));
+        planInsert(connection, modes, rows -> staging.insert(modes, rows, "1 = 1").also(bySize));
     }
 
     @Override

@@ -83,10 +83,10 @@ record TableStatements(TargetTable table, TableShape shape) implements ModeState
 
     /** Unlike IS NOT DISTINCT FROM, a comparison of arrays allows a hash join. */
     @Override
-    public String sameKey(String column, String one, String other) {
+    public String sameKey(String column) {
         return table.nullsEqual(shape.key()) && !table.has(column, Trait.NOT_NULL)
-                ? "ARRAY[%s] = ARRAY[%s]".formatted(cast(one, column), cast(other, column))
-                : "%1$s.%3$s = %2$s.%3$s".formatted(one, other, name(column));
+                ? "ARRAY[%s] = ARRAY[%s]".formatted(cast("s", column), cast("t", column))
+                : "s.%1$s = t.%1$s".formatted(name(column));
     }
 
     /** Compares the stored bytes: json has no equality, and that of other types is too lenient. */
