@@ -75,7 +75,7 @@ final class Lake {
         };
     }
 
-    private static Map<String, NeededConnector> needed() {
+    static Map<String, NeededConnector> needed() {
         return Map.of(
                 "parquet", new NeededConnector(new ParquetConnector(), Map.of()),
                 "s3", new NeededConnector(new S3Connector(), Map.of()));

@@ -9,10 +9,21 @@ import io.runink.api.contract.Field;
 import io.runink.api.error.Problem;
 import io.runink.connector.s3.ObjectStore;
 import io.runink.connector.s3.TestServers;
+import io.runink.spi.connector.FileFormat;
+import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SinkContext;
+import io.runink.spi.connector.SourceColumns;
+import io.runink.spi.connector.SourceContext;
+import io.runink.spi.connector.SourceReader;
+import io.runink.spi.connector.SplitSource;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
+import io.runink.spi.secret.Secrets;
+import io.runink.tck.ConnectorSuite;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -259,6 +270,49 @@ final class PyIcebergIT {
         load("mode=append", contract("id int32", "name string", "v string"), "2|b|x");
 
         assertThat(warnings).singleElement().asString().contains("RNK-ICEBERG-016", "[v]");
+    }
+
+    @Test
+    void anImportedColumnThatTheMappingLacksIsReported() throws Exception {
+        load("mode=append", PEOPLE);
+        Lake.SERVER
+                .table(table)
+                .updateProperties()
+                .set("schema.name-mapping.default", "[{\"field-id\": 1, \"names\": [\"id\"]}]")
+                .commit();
+        importFile("SELECT 2 AS id, 'b' AS name");
+        SourceColumns plain = SourceColumns.of(PEOPLE);
+        InvocationHandler recorder =
+                (_, method, arguments) ->
+                        method.getName().equals("warn")
+                                ? warnings.add((Problem) arguments[0])
+                                : method.invoke(plain, arguments);
+        SourceColumns columns =
+                (SourceColumns)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {SourceColumns.class},
+                                recorder);
+        SourceContext context =
+                new SourceContext(
+                        Lake.SERVER.address("sales." + table),
+                        InputStream.nullInputStream(),
+                        PEOPLE,
+                        Map.of(),
+                        Secrets.NONE,
+                        Network.NONE,
+                        Lake.options(),
+                        columns,
+                        "",
+                        FileFormat.NONE,
+                        Lake.needed());
+
+        try (SplitSource source = new IcebergConnector().splits(context).orElseThrow();
+                SourceReader reader = source.open(0)) {
+            assertThat(ConnectorSuite.readAll(reader, PEOPLE, 10).rows()).hasSize(1);
+        }
+
+        assertThat(warnings).singleElement().asString().contains("RNK-ICEBERG-016", "'name'");
     }
 
     @Test

@@ -74,7 +74,23 @@ final class FileColumns implements SourceColumns {
             places[i] = table.place(number);
         }
         constants = missing(there);
+        if (!numbered) {
+            found.forEach(it -> warnIfUnmapped(it, there));
+        }
         return places;
+    }
+
+    private void warnIfUnmapped(String name, Set<Integer> there) {
+        NestedField column = table.schema().asStruct().field(name);
+        if (column != null
+                && number(name) == NONE
+                && !there.contains(column.fieldId())
+                && table.place(column.fieldId()) != NONE) {
+            String problem =
+                    "the name mapping lacks '" + name + "', so imported files yield no values";
+            String remedy = "add the column to the table property schema.name-mapping.default";
+            table.wanted().warn(IcebergError.NAME_MAPPING.problem(problem, remedy));
+        }
     }
 
     @Override
