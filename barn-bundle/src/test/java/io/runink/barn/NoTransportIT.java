@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.barn.state.State;
 import io.runink.barn.state.testing.Samples;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -59,5 +64,29 @@ final class NoTransportIT {
             }
         }
         return listening;
+    }
+
+    /** Ratis also steps down by itself, after a long pause of the JVM. */
+    @Test
+    void aReadWaitsForTheNextElection() throws Exception {
+        try (RaftBarn barn = RaftBarn.open(home, Samples.POLICIES)) {
+            barn.submit(Samples.herd("farm"));
+            RaftServer server = (RaftServer) field(field(barn, "node"), "server");
+            RaftGroupId group = server.getGroupIds().iterator().next();
+            long term = server.getDivision(group).getInfo().getCurrentTerm();
+
+            server.transferLeadership(
+                    new TransferLeadershipRequest(
+                            ClientId.randomId(), server.getId(), group, 1, null, 30_000));
+
+            assertThat(barn.image().herds()).containsKey("farm");
+            assertThat(server.getDivision(group).getInfo().getCurrentTerm()).isGreaterThan(term);
+        }
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
     }
 }

@@ -1,5 +1,6 @@
 package io.runink.quarantine;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +34,7 @@ import io.runink.service.testing.FakeRuns;
 import io.runink.service.testing.Samples;
 import io.runink.service.testing.ServiceBench;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -133,6 +135,17 @@ final class QuarantineServiceTest {
                                 .groups())
                 .extracting(it -> it.name())
                 .containsExactly(RUN);
+    }
+
+    @Test
+    void aQueueThatALaterRunHasEmptiedIsNotShownAsEmpty() throws IOException {
+        Files.delete(queue);
+        String uri = requireNonNull(requireNonNull(run.report()).dlq()).uri();
+        Path written = Path.of(URI.create(uri));
+        Files.createDirectories(written.resolveSibling(""));
+        Files.writeString(written, "");
+
+        assertThatThrownBy(() -> page(null)).hasMessageContaining("they are no longer in");
     }
 
     @Test
