@@ -19,6 +19,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import io.runink.api.error.RuninkException;
+import io.runink.api.error.TrustStoreHint;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -190,6 +191,7 @@ final class Issuer {
         return SignInError.PROVIDER_AWAY.exception(
                 "'%s' does not respond as an OpenID provider (%s)"
                         .formatted(name, e.getClass().getSimpleName()),
-                "try again; if the problem persists, run 'runi doctor --sign-in' on the server");
+                "try again; if the problem persists, run 'runi doctor --sign-in' on the server"
+                        + TrustStoreHint.of(e));
     }
 }

@@ -1,6 +1,7 @@
 package io.runink.agent.role;
 
 import io.runink.agent.error.AgentError;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -55,7 +56,7 @@ record TokenService(NodeIdentity identity) {
                 try {
                     return credentials(role, send(http, request(endpoint, role, session)));
                 } catch (IOException e) {
-                    failure = String.valueOf(e.getMessage());
+                    failure = e.getMessage() + TrustStoreHint.of(e);
                 }
             }
         } catch (InterruptedException e) {

@@ -5,6 +5,7 @@ import io.runink.api.error.ExitStatus;
 import io.runink.api.error.PlainText;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.service.file.AtomicFile;
@@ -197,7 +198,8 @@ final class RemoteServer implements AutoCloseable {
                         .formatted(base, e.getClass().getSimpleName()),
                 "check that this is the console's URL; to trust the server's"
                         + " certificate authority, add --ca FILE to 'runi login', or set"
-                        + " RUNINK_CA when using a token");
+                        + " RUNINK_CA when using a token"
+                        + TrustStoreHint.of(e));
     }
 
     /** Signs out. If the request does not arrive, the session still ends when it expires. */

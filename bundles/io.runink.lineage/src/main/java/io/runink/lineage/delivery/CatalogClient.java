@@ -1,6 +1,7 @@
 package io.runink.lineage.delivery;
 
 import io.runink.api.error.RuninkException;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.spi.notice.ChannelSettings;
 import io.runink.support.TlsTrust;
 import java.io.IOException;
@@ -111,7 +112,9 @@ final class CatalogClient implements AutoCloseable {
             return new Later("it did not respond in time", null);
         } catch (IOException e) {
             return new Later(
-                    Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName()), null);
+                    Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName())
+                            + TrustStoreHint.of(e),
+                    null);
         } catch (RuninkException e) {
             return new Later(e.problems().getFirst().message(), null);
         }

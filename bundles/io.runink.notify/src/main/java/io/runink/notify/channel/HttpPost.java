@@ -1,6 +1,7 @@
 package io.runink.notify.channel;
 
 import io.runink.api.error.PlainText;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.api.notice.ChannelDescriptor.Setting;
 import io.runink.spi.notice.ChannelSettings;
 import io.runink.spi.notice.DeliveryException;
@@ -111,9 +112,10 @@ final class HttpPost {
                     cause instanceof ConnectException
                             ? "cannot connect to its host and port"
                             : redacted(
-                                    Objects.requireNonNullElse(
-                                            cause.getMessage(), cause.toString()),
-                                    uri),
+                                            Objects.requireNonNullElse(
+                                                    cause.getMessage(), cause.toString()),
+                                            uri)
+                                    + TrustStoreHint.of(e),
                     cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.runink.notify.channel;
 
+import io.runink.api.error.TrustStoreHint;
 import io.runink.api.notice.ChannelDescriptor;
 import io.runink.api.notice.ChannelDescriptor.Setting;
 import io.runink.spi.notice.ChannelSettings;
@@ -91,7 +92,7 @@ public final class MailChannel implements NoticeChannel {
                 transport.sendMessage(mail, mail.getAllRecipients());
             }
         } catch (MessagingException e) {
-            throw new IOException(reason(e), e);
+            throw new IOException(reason(e) + TrustStoreHint.of(e), e);
         } finally {
             Arrays.fill(password, (byte) 0);
         }

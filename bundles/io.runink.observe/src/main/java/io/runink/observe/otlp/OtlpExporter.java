@@ -1,6 +1,7 @@
 package io.runink.observe.otlp;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.api.run.RunReport;
 import io.runink.json.Json;
 import java.io.IOException;
@@ -116,7 +117,7 @@ public final class OtlpExporter implements AutoCloseable {
             said(message, status / 100 == 2 ? "" : "status " + status);
             return !PASSING.contains(status);
         } catch (IOException e) {
-            said(message, e.getClass().getSimpleName());
+            said(message, e.getClass().getSimpleName() + TrustStoreHint.of(e));
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.runink.connector.kafka.read;
 
 import aQute.bnd.annotation.spi.ServiceConsumer;
+import io.runink.api.error.TrustStoreHint;
 import io.runink.connector.kafka.client.KafkaError;
 import io.runink.json.Json;
 import java.io.IOException;
@@ -146,7 +147,11 @@ final class SchemaRegistry implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (IOException e) {
-            throw unfit("it does not respond");
+            String hint = TrustStoreHint.of(e);
+            throw unfit(
+                    hint.isEmpty()
+                            ? "it does not respond"
+                            : "its certificate is not trusted" + hint);
         } catch (IllegalArgumentException e) {
             throw unfit("its response is not JSON");
         }
