@@ -66,7 +66,7 @@ final class NoTransportIT {
         return listening;
     }
 
-    /** Ratis also steps down by itself, after a long pause of the JVM. */
+    /** Ratis also steps down automatically after a long pause of the JVM. */
     @Test
     void aReadWaitsForTheNextElection() throws Exception {
         try (RaftBarn barn = RaftBarn.open(home, Samples.POLICIES)) {

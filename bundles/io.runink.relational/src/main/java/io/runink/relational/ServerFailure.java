@@ -93,7 +93,7 @@ public record ServerFailure(FailureKind kind, String code, String rejection) {
         };
     }
 
-    /** Returns the column that a text names first in one of the formats, or an empty string. */
+    /** Returns the column that a message names first in one of the formats; may be empty. */
     public static String firstNamed(String text, Collection<String> columns, String... formats) {
         TreeMap<Integer, String> found = new TreeMap<>(Map.of(text.length(), ""));
         for (String format : formats) {

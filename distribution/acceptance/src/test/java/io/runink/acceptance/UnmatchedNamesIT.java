@@ -65,7 +65,7 @@ final class UnmatchedNamesIT {
                                         "put",
                                         "team",
                                         "command",
-                                        "run=/bin/true",
+                                        "path=/bin/true",
                                         "--herd=shpoo")
                                 .exits(0)
                                 .err())

@@ -12,7 +12,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the failed attempts to finish one run, which nobody may be watching. */
+/** Reports the failed attempts to finish one run, which may be unattended. */
 public final class CommitAlert {
     private static final Logger LOG = LoggerFactory.getLogger(CommitAlert.class);
 

@@ -1,6 +1,5 @@
 package io.runink.relational.commit;
 
-import io.runink.api.barn.BarnCluster.Member;
 import io.runink.relational.Connections;
 import io.runink.relational.Login;
 import io.runink.spi.connector.SinkContext;

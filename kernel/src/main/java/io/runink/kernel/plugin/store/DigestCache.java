@@ -44,7 +44,7 @@ final class DigestCache {
         return new DigestCache(catalogue.resolveSibling("plugin-digests.txt"));
     }
 
-    /** Returns the stored digest of a jar, or null if there is none for its current state. */
+    /** Returns the stored digest of a jar, or null if the jar is unknown or has changed. */
     @Nullable String recorded(Path jar) {
         Entry known = before.get(jar);
         try {

@@ -59,7 +59,7 @@ public final class GroupCommit implements SinkDialect {
 
     @Override
     public void release(SinkContext context, Connection connection, boolean idle) {
-        // Nobody closes the pool of a writer that is not part of a group.
+        // The pool of a writer that is not part of a group is never closed.
         if (idle && !companions.isEmpty()) {
             pool.release(login(context), connection);
         } else {
