@@ -19,6 +19,12 @@ final class Keycloak implements AutoCloseable {
     /** Keycloak builds itself first, which takes ten seconds on an idle machine. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
 
+    /** Most of the start is spent on loading classes, and on code that runs once. */
+    private static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC -Xms768m -Xmx768m"
+                    + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+                    + " -XX:MetaspaceSize=256m";
+
     private final Process process;
     private final int port;
 
@@ -45,8 +51,8 @@ final class Keycloak implements AutoCloseable {
                         "--http-port=" + port,
                         "--import-realm");
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // The server exits before the optimizing compiler would pay off.
-        command.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
+
+        command.environment().put("JAVA_OPTS_APPEND", QUICK_START);
         Path log = folder.resolve("server.log");
         process =
                 command.directory(folder.toFile())

@@ -50,6 +50,7 @@ final class ClassPathBundles implements ModuleConnector {
 
         private final Distribution.Part part;
         private @Nullable JarFile jar;
+        private @Nullable List<String> names;
 
         Content(Distribution.Part part) {
             this.part = part;
@@ -69,8 +70,12 @@ final class ClassPathBundles implements ModuleConnector {
         }
 
         @Override
-        public Iterable<String> getEntries() {
-            return () -> jar().stream().map(ZipEntry::getName).iterator();
+        public synchronized Iterable<String> getEntries() {
+            // Declarative Services lists all entries again for each component.
+            if (names == null) {
+                names = jar().stream().map(ZipEntry::getName).toList();
+            }
+            return names;
         }
 
         @Override
