@@ -10,6 +10,12 @@
   <name>Runink distribution: the rules of the house</name>
 
   <dependencies>
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>runink-build</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The distribution under test; its jars are not on this module's class path. -->
     <dependency>
       <groupId>io.runink</groupId>

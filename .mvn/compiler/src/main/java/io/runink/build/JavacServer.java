@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
@@ -23,10 +25,15 @@ public final class JavacServer {
     /** The status with which javac reports its own failure. */
     private static final int ABNORMAL = 4;
 
+    /** Null unless the environment variable RUNINK_COMPILE_CACHE names a directory. */
+    private static CompileCache cache;
+
     private JavacServer() {}
 
     /** Serves the requests on standard input. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
+        String folder = System.getenv().getOrDefault("RUNINK_COMPILE_CACHE", "");
+        cache = folder.isEmpty() ? null : new CompileCache(Path.of(folder));
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                 .lines()
                 .forEach(file -> new Thread(() -> serve(Path.of(file))).start());
@@ -54,13 +61,16 @@ public final class JavacServer {
      * Runs one analysis at a time. NullAway numbers syntax trees in a static hash map without a
      * lock, and concurrent use can corrupt the map so that a lookup never returns.
      */
-    private static int compile(PrintWriter out, String[] arguments) {
+    private static int compile(PrintWriter out, String[] arguments) throws IOException {
         ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
         if (Stream.of(arguments).noneMatch(it -> it.contains("-Xplugin:ErrorProne"))) {
             return javac.run(out, out, arguments);
         }
         synchronized (JavacServer.class) {
-            return javac.run(out, out, arguments);
+            IntSupplier analysis = () -> javac.run(out, out, arguments);
+            return cache == null
+                    ? analysis.getAsInt()
+                    : cache.compile(List.of(arguments), analysis);
         }
     }
 }
