@@ -37,7 +37,7 @@ record ColumnLimit(
             case "int2", "smallserial" -> bits <= Short.SIZE ? NONE : whole(Short.SIZE);
             case "int4", "serial" -> bits <= Integer.SIZE ? NONE : whole(Integer.SIZE);
             case "int8", "bigserial" -> type instanceof ArrowType.Int ? NONE : whole(Long.SIZE);
-            case "numeric" -> column.precision() == 0 ? NONE : decimal(type, column);
+            case "numeric" -> column.precision() == 0 ? NONE : decimal(column);
             default -> column.nested() ? new ColumnLimit(NONE.letters, true, null, null) : NONE;
         };
     }
@@ -47,11 +47,7 @@ record ColumnLimit(
         return new ColumnLimit(NONE.letters, false, end.negate(), end.subtract(BigDecimal.ONE));
     }
 
-    private static ColumnLimit decimal(ArrowType type, Column column) {
-        if (type instanceof ArrowType.Decimal it
-                && it.getPrecision() - it.getScale() <= column.precision() - column.scale()) {
-            return NONE;
-        }
+    private static ColumnLimit decimal(Column column) {
         BigDecimal greatest =
                 BigDecimal.TEN
                         .pow(column.precision())
