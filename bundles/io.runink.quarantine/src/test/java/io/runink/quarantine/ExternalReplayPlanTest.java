@@ -62,6 +62,7 @@ final class ExternalReplayPlanTest {
     private RunRecord run;
     private List<String> key = List.of("id");
     private String mode = "upsert";
+    private String where = "";
     private String source = TABLE;
     private String target = TARGET;
     private final TreeMap<String, List<String>> options = new TreeMap<>();
@@ -126,20 +127,29 @@ final class ExternalReplayPlanTest {
                         null,
                         key,
                         new TreeMap<>());
+        TreeMap<String, List<String>> sink = new TreeMap<>(Map.of("mode", List.of(mode)));
+        List<Node> nodes =
+                new ArrayList<>(List.of(new Node.Source("in", source, "P", true, options)));
+        List<Edge> edges = new ArrayList<>(List.of(new Edge("in", "out", Edge.Kind.ROWS, "P")));
+        if (!where.isEmpty()) {
+            sink.put("where", List.of(where));
+            nodes.add(
+                    new Node.Sink(
+                            "also",
+                            TARGET + "2",
+                            "P",
+                            new TreeMap<>(Map.of("mode", List.of("upsert")))));
+            edges.add(new Edge("in", "also", Edge.Kind.ROWS, "P"));
+        }
+        nodes.add(new Node.Sink("out", target, "P", sink));
         return new Dag(
                         Dag.FORMAT,
                         "people",
                         "demo",
                         new TreeMap<>(),
                         List.of(person),
-                        List.of(
-                                new Node.Source("in", source, "P", true, options),
-                                new Node.Sink(
-                                        "out",
-                                        target,
-                                        "P",
-                                        new TreeMap<>(Map.of("mode", List.of(mode))))),
-                        List.of(new Edge("in", "out", Edge.Kind.ROWS, "P")),
+                        nodes,
+                        edges,
                         List.of(),
                         new TreeMap<>())
                 .withParameters(parameters);
@@ -336,5 +346,18 @@ final class ExternalReplayPlanTest {
         parameters.add(new Parameter("region", "string", "eu", "", List.of()));
 
         assertThatThrownBy(() -> replay(false)).hasMessageStartingWith("RNK-QUARANTINE-011");
+    }
+
+    @Test
+    void aSinkIsOmittedOnlyIfALaterRunHasCertainlyReplacedItsRows() {
+        mode = "replace";
+        where = "country = 'DE'";
+        target = "store://elsewhere:5000/copy";
+        record("20260103-b", "DE");
+        target = TARGET;
+        assertThatThrownBy(() -> replay(false)).hasMessageStartingWith("RNK-QUARANTINE-011");
+
+        record("20260103-c", "DE");
+        assertThat(replay(false).all()).isFalse();
     }
 }

@@ -312,4 +312,41 @@ final class CompletenessIT {
                         assertThat(herd.runi().run("runs", "discard", run).err())
                                 .contains("RNK-AGENT-022", "outcome unknown"));
     }
+
+    @Test
+    void aReplayDoesNotOmitATableOfWhichAnotherPartWasReplaced() throws Exception {
+        herd.runi()
+                .write(
+                        "Sale.java",
+                        "import io.runink.api.*;\n@Contract(id = \"sale\", version = \"1.0.0\")"
+                                + " record Sale(@PrimaryKey int id, String region, @AtLeast(\"0\") int n) {}");
+        herd.runi().write("eu.csv", "id,region,n\n1,eu,1\n2,eu,-2\n");
+        herd.runi().write("us.csv", "id,region,n\n3,us,1\n");
+        for (String region : List.of("eu", "us")) {
+            herd.runi()
+                    .write(
+                            region + ".dsl",
+                            """
+                            @contract("Sale.java")
+                            Scenario: Load %1$s
+                              @source("csv://%1$s.csv", contract="Sale", name="s")
+                              @sink("%2$s", %3$s, mode="replace", where="region = '%1$s'")
+                              @sink("%2$s_%1$s", %3$s, mode="merge")
+                              @dlq("json://rejected-%1$s.json")
+                            """
+                                    .formatted(
+                                            region,
+                                            SERVER.address("copied.sales"),
+                                            LOGIN + ", from=\"s\", schema=\"create\""));
+        }
+        String run = herd.complete("eu.dsl").path("run").asText();
+        herd.complete("us.dsl");
+
+        assertThat(herd.runi().run("quarantine", "replay", run, "--set=n = 2").err())
+                .contains("RNK-QUARANTINE-011", "--overwrite-newer");
+        herd.runi().run("quarantine", "replay", run, "--set=n = 2", "--overwrite-newer").exits(0);
+
+        assertThat(SERVER.query("SELECT id FROM copied.sales"))
+                .containsExactlyInAnyOrder("1", "2", "3");
+    }
 }

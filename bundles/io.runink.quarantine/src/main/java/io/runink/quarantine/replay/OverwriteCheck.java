@@ -66,10 +66,36 @@ final class OverwriteCheck {
         this.workspace = workspace;
     }
 
-    /** Returns whether a later run has replaced the dataset of a sink. */
-    boolean outdated(String sink) {
-        return later((Node.Sink) flow.dag().node(sink), false)
-                .anyMatch(it -> it.status() == RunStatus.COMPLETED);
+    /**
+     * Returns whether a later run has certainly replaced the rows of a sink. The replay then omits
+     * that sink, so a dataset that is merely similar must not count.
+     */
+    boolean outdated(String name) {
+        Node.Sink sink = (Node.Sink) flow.dag().node(name);
+        Set<String> targets = targets(sink);
+        return later(sink, false)
+                .filter(it -> it.status() == RunStatus.COMPLETED)
+                .anyMatch(run ->
+                        outputs(run)
+                                .anyMatch(
+                                        it -> targets.contains(it.uri()) && covers(run, it, sink)));
+    }
+
+    private boolean covers(RunRecord later, RunReport.Output output, Node.Sink sink) {
+        if (RemoteUri.parse(output.uri()).isEmpty()) {
+            return true;
+        }
+        String part =
+                later.partition().equals(rejecting.run().partition())
+                        ? Tables.replacedPart(sink)
+                        : "";
+        return RejectingRun.of(context, later).dag().map(Bindings.of(later)::effective).stream()
+                .flatMap(it -> it.nodes(Node.Sink.class))
+                .filter(it -> it.name().equals(output.name()))
+                .filter(it ->
+                        it.options().getOrDefault("mode", List.of("replace")).contains("replace"))
+                .map(Tables::replacedPart)
+                .anyMatch(it -> it.isEmpty() || it.equals(part));
     }
 
     /**
