@@ -18,14 +18,8 @@ public final class CommitRetries {
     /** Short, so that a run finishes soon after an operator frees space or mounts a disk. */
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
-    private final Map<String, Pause> waiting = new ConcurrentHashMap<>();
-
-    /**
-     * A run that is waiting for its next attempt.
-     *
-     * @param problems the problems of the last attempt
-     */
-    private record Pause(Semaphore woken, List<Problem> problems) {}
+    private final Map<String, Semaphore> waiting = new ConcurrentHashMap<>();
+    private final Map<String, List<Problem>> failures = new ConcurrentHashMap<>();
 
     /** One attempt to finish a run; idempotent. */
     @FunctionalInterface
@@ -40,7 +34,8 @@ public final class CommitRetries {
         List<Problem> problems = attempt.make();
         while (!problems.isEmpty()) {
             Semaphore woken = new Semaphore(0);
-            waiting.put(run, new Pause(woken, problems));
+            failures.put(run, problems);
+            waiting.put(run, woken);
             try {
                 boolean _ = woken.tryAcquire(pause, TimeUnit.MILLISECONDS);
             } finally {
@@ -49,12 +44,12 @@ public final class CommitRetries {
             pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);
             problems = attempt.make();
         }
+        failures.remove(run);
     }
 
-    /** Returns the problems of the last attempt if the run is waiting for the next one. */
+    /** Returns the problems of the last completed attempt, also while the next one is running. */
     public List<Problem> problems(String run) {
-        Pause pause = waiting.get(run);
-        return pause == null ? List.of() : pause.problems();
+        return failures.getOrDefault(run, List.of());
     }
 
     /** Returns whether a run is waiting for its next attempt. */
@@ -64,11 +59,11 @@ public final class CommitRetries {
 
     /** Starts the next attempt immediately; returns false if the run is not waiting. */
     public boolean wake(String run) {
-        Pause pause = waiting.get(run);
+        Semaphore pause = waiting.get(run);
         if (pause == null) {
             return false;
         }
-        pause.woken().release();
+        pause.release();
         return true;
     }
 }

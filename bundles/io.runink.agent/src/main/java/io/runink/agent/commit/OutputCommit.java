@@ -169,8 +169,8 @@ public final class OutputCommit {
                         + "' writes to an output that run '"
                         + other
                         + "' has committed but cannot publish yet",
-                "make the output directory writable and remove any directory at the output's"
-                        + " path, or discard that run with 'runi runs discard "
+                "correct the cause that 'runi notices list' or the log reports for that run, or"
+                        + " discard it with 'runi runs discard "
                         + other
                         + "'");
     }
