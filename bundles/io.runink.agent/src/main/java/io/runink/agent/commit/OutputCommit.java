@@ -169,7 +169,7 @@ public final class OutputCommit {
                         + "' writes to an output that run '"
                         + other
                         + "' has committed but cannot publish yet",
-                "correct the cause that 'runi notices list' or the log reports for that run, or"
+                "correct the cause that 'runi notices show' or the log reports for that run, or"
                         + " discard it with 'runi runs discard "
                         + other
                         + "'");
