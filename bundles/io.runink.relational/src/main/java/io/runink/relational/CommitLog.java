@@ -22,15 +22,17 @@ public interface CommitLog {
         public Entry with(Changes it) {
             String counts =
                     it.inserted() + " " + it.updated() + " " + it.unchanged() + " " + it.deleted();
-            return new Entry(run + " " + counts, token);
+            String more = it.differing() == null ? "" : " " + it.differing();
+            return new Entry(run + " " + counts + more, token);
         }
 
         /** Returns the counts, if the commit recorded them. */
         public Optional<Changes> changes() {
             long[] it = Stream.of(run.split(" ", -1)).skip(1).mapToLong(Long::parseLong).toArray();
+            Long differing = it.length > 4 ? Long.valueOf(it[4]) : null;
             return it.length == 0
                     ? Optional.empty()
-                    : Optional.of(new Changes(it[0], it[1], it[2], it[3]));
+                    : Optional.of(new Changes(it[0], it[1], it[2], it[3], differing));
         }
 
         private String name() {

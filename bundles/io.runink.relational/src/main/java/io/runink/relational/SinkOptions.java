@@ -34,7 +34,8 @@ public final class SinkOptions {
         return context.option("mode").map(it -> Mode.valueOf(it.toUpperCase(Locale.ROOT)));
     }
 
-    public static boolean maySkip(SinkContext context) {
-        return context.option("skipped-rows").filter("allow"::equals).isPresent();
+    /** Returns {@code fail}, {@code allow}, or an empty string if the user has not chosen. */
+    public static String skippedRows(SinkContext context) {
+        return context.option("skipped-rows").orElse("");
     }
 }

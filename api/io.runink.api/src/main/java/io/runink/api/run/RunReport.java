@@ -364,8 +364,16 @@ public record RunReport(
      * The effect of a commit on a table. The first three counts add up to the rows written.
      *
      * @param deleted the rows that were deleted, flagged or closed without a successor
+     * @param differing the rows that have other values than were written, if a connector found any.
+     *     The report of a run has a warning in place of this count
      */
-    public record Changes(long inserted, long updated, long unchanged, long deleted) {}
+    public record Changes(
+            long inserted, long updated, long unchanged, long deleted, @Nullable Long differing) {
+
+        public Changes(long inserted, long updated, long unchanged, long deleted) {
+            this(inserted, updated, unchanged, deleted, null);
+        }
+    }
 
     /**
      * Statistics on the rejected rows.

@@ -1,13 +1,14 @@
 package io.runink.agent.bookmark;
 
+import io.runink.agent.error.AgentError;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
-import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.RunRecord;
 import io.runink.api.table.ParquetLayout;
 import java.io.IOException;
@@ -23,30 +24,36 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes sinks that append to a local Parquet directory follow the layout of its files. */
 public final class AppendLayout {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AppendLayout.class);
-
     private AppendLayout() {}
 
-    /** Returns the DAG with {@code nested="json"} on those sinks of a slice that need it. */
-    public static Dag apply(Dag dag, Assignment assignment, SlicePlan slice, BarnImage image) {
+    /** Returns the DAG with {@code nested="json"} on those of the given sinks that need it. */
+    public static Dag apply(
+            Dag dag,
+            Assignment assignment,
+            List<String> nodes,
+            BarnImage image,
+            Consumer<Problem> warnings) {
         Map<String, String> values = new HashMap<>();
         dag.nodes(Node.Sink.class)
-                .filter(it -> it.appends() && slice.nodes().contains(it.name()))
+                .filter(it -> it.appends() && nodes.contains(it.name()))
                 .filter(it -> !it.options().containsKey(ParquetLayout.AS_JSON.getKey()))
-                .filter(it -> flat(it, dag.contract(it.contract()), assignment, image))
+                .filter(it -> flat(it, dag.contract(it.contract()), assignment, image, warnings))
                 .forEach(it -> values.put(it.name(), ParquetLayout.AS_JSON.getValue()));
         return values.isEmpty() ? dag : dag.with(ParquetLayout.AS_JSON.getKey(), values);
     }
 
     private static boolean flat(
-            Node.Sink sink, Contract contract, Assignment assignment, BarnImage image) {
+            Node.Sink sink,
+            Contract contract,
+            Assignment assignment,
+            BarnImage image,
+            Consumer<Problem> warnings) {
         List<String> nested =
                 contract.fields().stream()
                         .filter(it -> it.type().nested())
@@ -67,7 +74,14 @@ public final class AppendLayout {
                             : model.filter(Files::isRegularFile);
             return newest.isPresent() && flat(newest.get(), nested);
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("the layout of the files in '{}' is unknown: {}", uri, e.toString());
+            warnings.accept(
+                    AgentError.LAYOUT_UNKNOWN.problem(
+                            "the files in '"
+                                    + uri
+                                    + "' could not be read ("
+                                    + e
+                                    + "), so nested columns are written as native types",
+                            "add nested=\"native\" or nested=\"json\" to the sink"));
             return false;
         }
     }

@@ -3,6 +3,7 @@ package io.runink.agent.commit;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.output.RelocatedHome;
 import io.runink.agent.output.StagedFiles;
+import io.runink.agent.report.CommittedChanges;
 import io.runink.agent.report.Reports;
 import io.runink.agent.report.RunEventPublisher;
 import io.runink.api.barn.Barn;
@@ -175,7 +176,7 @@ public final class Recovery {
             end(
                     run,
                     assignment,
-                    Reports.counted(
+                    CommittedChanges.add(
                             report(run, assignment, RunStatus.COMPLETED, List.of()), changes));
         }
         return problems;

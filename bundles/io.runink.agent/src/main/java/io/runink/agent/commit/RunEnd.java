@@ -1,6 +1,6 @@
 package io.runink.agent.commit;
 
-import io.runink.agent.report.Reports;
+import io.runink.agent.report.CommittedChanges;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand.EndRun;
 import io.runink.api.error.RuninkException;
@@ -20,7 +20,7 @@ public final class RunEnd {
         try {
             return barn.submit(end);
         } catch (RuninkException e) {
-            RunReport plain = Reports.counted(end.report(), Map.of());
+            RunReport plain = CommittedChanges.add(end.report(), Map.of());
             if (!e.problems().getFirst().code().equals(OLDER_NODE) || plain.equals(end.report())) {
                 throw e;
             }

@@ -169,23 +169,7 @@ public final class Reports {
         return copy(report, report.outputs(), warnings);
     }
 
-    /** Returns a copy of the report whose outputs have the given changes, by sink. */
-    public static RunReport counted(RunReport report, Map<String, RunReport.Changes> changes) {
-        List<RunReport.Output> outputs = new ArrayList<>();
-        for (RunReport.Output it : report.outputs()) {
-            outputs.add(
-                    new RunReport.Output(
-                            it.name(),
-                            it.uri(),
-                            it.rows(),
-                            it.bytes(),
-                            it.sha256(),
-                            changes.get(it.name())));
-        }
-        return copy(report, outputs, report.warnings());
-    }
-
-    private static RunReport copy(
+    static RunReport copy(
             RunReport report, List<RunReport.Output> outputs, List<Problem> warnings) {
         return new RunReport(
                 report.run(),

@@ -4,6 +4,7 @@ import io.runink.agent.bookmark.AppendLayout;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.slice.SliceRequest;
 import io.runink.api.dag.DagArchive;
+import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.plugin.ConnectorDescriptor;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Builds the messages that assign work to slices. */
 final class Claims {
@@ -48,7 +50,8 @@ final class Claims {
             SliceRequest request,
             Grants grants,
             RunServices services,
-            Work work) {
+            Work work,
+            Consumer<Problem> warnings) {
         SlicePlan plan = request.plan();
         return new Claim(
                 assignment.run(),
@@ -57,7 +60,12 @@ final class Claims {
                 services.barn().id(),
                 plan,
                 Tables.withKeyEdges(
-                        AppendLayout.apply(archive.dag(), assignment, plan, services.barn().image())
+                        AppendLayout.apply(
+                                        archive.dag(),
+                                        assignment,
+                                        plan.nodes(),
+                                        services.barn().image(),
+                                        warnings)
                                 .with(ConnectorDescriptor.AGAIN, assignment.again()),
                         assignment.plan().crossings()),
                 grants.of(plan).stream().map(Grants.Grant::endpoint).toList(),

@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,6 +66,7 @@ final class RunProcesses {
     /** How long a slice may take to exit once its work is done. */
     private static final long LEAVE_MILLIS = 5_000;
 
+    private final Set<Problem> layouts = new CopyOnWriteArraySet<>();
     private final Assignment assignment;
     private final DagArchive archive;
     private final RunServices services;
@@ -373,7 +375,7 @@ final class RunProcesses {
         SliceRequest request = Objects.requireNonNull(requests.get(plan.name()));
         Claims.Work work =
                 new Claims.Work(bookmarks.from(), List.of(), coverage.complete(), link.reusable());
-        Claim claim = Claims.of(assignment, archive, request, grants, services, work);
+        Claim claim = Claims.of(assignment, archive, request, grants, services, work, layouts::add);
         link.claim(claim, grants.of(plan), events);
     }
 
@@ -388,5 +390,10 @@ final class RunProcesses {
             }
         }
         return changes;
+    }
+
+    /** Returns the warnings that arose while the slices were claimed. */
+    List<Problem> claimWarnings() {
+        return List.copyOf(layouts);
     }
 }

@@ -11,6 +11,7 @@ import io.runink.agent.commit.SinkFinisher;
 import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.output.StagedFiles;
+import io.runink.agent.report.CommittedChanges;
 import io.runink.agent.report.FailureDiagnosis;
 import io.runink.agent.report.Reports;
 import io.runink.agent.report.SinkCoverage;
@@ -252,6 +253,7 @@ public final class RunSupervisor implements Runnable {
             WorkPhase phase = new WorkPhase(assignment.run(), processes, events);
             phase.await(grants, archive.dag().policy().timeoutMillis(), task);
             stages.ended("work");
+            warnings.addAll(processes.claimWarnings());
             List<Problem> problems = phase.problems(archive, grants);
             if (!problems.isEmpty()) {
                 return problems;
@@ -303,7 +305,8 @@ public final class RunSupervisor implements Runnable {
             return report(RunStatus.FAILED, problems);
         }
         if (commit.committed()) {
-            return Reports.counted(report(RunStatus.COMPLETED, List.of()), processes.changes());
+            return CommittedChanges.add(
+                    report(RunStatus.COMPLETED, List.of()), processes.changes());
         }
         RunReport report = report(RunStatus.HELD, holds());
         // Notify listeners first, as for finished runs: once the Barn records the hold, the waiting

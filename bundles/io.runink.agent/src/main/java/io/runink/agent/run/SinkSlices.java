@@ -115,7 +115,8 @@ public final class SinkSlices implements SinkFinisher {
                     egress.prepare(plan.name(), slice.process());
                     Claims.Work work = new Claims.Work(Map.of(), tasks, Set.of(), false);
                     slice.claim(
-                            Claims.of(assignment, archive, request, grants, services, work),
+                            Claims.of(
+                                    assignment, archive, request, grants, services, work, _ -> {}),
                             grants.of(plan),
                             events);
                     SliceExit exit = slice.end(COMMIT_MILLIS_MAX);

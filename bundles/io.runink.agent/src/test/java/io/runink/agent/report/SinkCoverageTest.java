@@ -121,7 +121,7 @@ final class SinkCoverageTest {
     void onlyReportsWithCountsNeedFormatEight() {
         RunReport plain = Samples.report("r1", RunStatus.COMPLETED);
         RunReport counted =
-                Reports.counted(plain, Map.of("out", new RunReport.Changes(1, 1, 1, 2)));
+                CommittedChanges.add(plain, Map.of("out", new RunReport.Changes(1, 1, 1, 2)));
 
         assertThat(new String(Json.bytes(plain), StandardCharsets.UTF_8)).doesNotContain("changes");
         assertThat(Json.read(Json.bytes(counted), RunReport.class))
@@ -158,5 +158,19 @@ final class SinkCoverageTest {
             assertThat(FormatVersion.of(new BarnCommand.EndRun("r1", RunStatus.COMPLETED, report)))
                     .isEqualTo(earlier == null ? FormatVersion.FIRST : FormatVersion.TENTH);
         }
+    }
+
+    @Test
+    void differingRowsBecomeAWarning() {
+        RunReport report =
+                CommittedChanges.add(
+                        Samples.report("r1", RunStatus.COMPLETED),
+                        Map.of("out", new RunReport.Changes(0, 3, 0, 0, 2L)));
+        assertThat(report.warnings())
+                .singleElement()
+                .asString()
+                .contains("RNK-AGENT-052", "in 2 rows");
+        assertThat(new String(Json.bytes(report), StandardCharsets.UTF_8))
+                .doesNotContain("differing");
     }
 }

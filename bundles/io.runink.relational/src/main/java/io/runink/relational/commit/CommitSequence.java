@@ -20,7 +20,7 @@ import java.util.Optional;
  * Commits staged tables in one transaction: fence, inspect, alter, count, write, delete and record.
  * The record makes a repeated commit do nothing. Each dialect has a subclass.
  */
-public abstract class CommitSequence<T extends StagedTable> {
+public abstract class CommitSequence<T extends StagedTable<?, ?>> {
 
     protected final Connection connection;
 
@@ -36,7 +36,9 @@ public abstract class CommitSequence<T extends StagedTable> {
         Comparator<TableUri> byName =
                 Comparator.comparing(TableUri::database).thenComparing(TableUri::sql);
         this.tables =
-                tables.stream().sorted(Comparator.comparing(StagedTable::address, byName)).toList();
+                tables.stream()
+                        .sorted(Comparator.comparing((T it) -> it.address(), byName))
+                        .toList();
         this.current = tables.getFirst().address();
     }
 
@@ -79,8 +81,9 @@ public abstract class CommitSequence<T extends StagedTable> {
         try {
             for (T table : move(token)) {
                 Entry entry = new Entry(use(table).context().run(), token);
-                log(table).write(connection, table.changes().map(entry::with).orElse(entry));
-                table.changes().ifPresent(it -> changes.put(entry.run(), it));
+                Optional<Changes> counted = table.changes(connection);
+                log(table).write(connection, counted.map(entry::with).orElse(entry));
+                counted.ifPresent(it -> changes.put(entry.run(), it));
             }
             if (!transactionalDdl()) {
                 commitDurably();

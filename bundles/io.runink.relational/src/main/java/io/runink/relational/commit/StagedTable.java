@@ -21,13 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import java.util.function.LongFunction;
 
 /**
  * One sink's part of a {@link CommitSequence}. This class predicts the changes and checks them; a
  * dialect's subclass supplies the catalog, the locks and the statements.
  */
-public abstract class StagedTable {
+public abstract class StagedTable<U extends TableUri, S extends Staging> {
 
     /** The phases in which rows change. Children are removed first, and written last. */
     public enum Phase {
@@ -36,25 +35,36 @@ public abstract class StagedTable {
         DELETE
     }
 
+    protected final U address;
+    protected final S staging;
     private final SinkContext context;
     private final Deletions reviewed;
+    private final boolean maySkip;
     private final Map<Phase, CheckedWrite> writes = new EnumMap<>(Phase.class);
     private Optional<Changes> changes = Optional.empty();
+    private String unequal = "";
     private long rows;
     private LongConsumer limit = _ -> {};
 
-    protected StagedTable(SinkContext context, Deletions reviewed) {
+    protected StagedTable(SinkContext context, U address, S staging, Deletions reviewed) {
+        this.address = address;
+        this.staging = staging;
         this.context = context;
         this.reviewed = reviewed;
+        this.maySkip = SinkOptions.skippedRows(context).equals("allow");
     }
 
     public final SinkContext context() {
         return context;
     }
 
-    public abstract Staging staging();
+    public final S staging() {
+        return staging;
+    }
 
-    public abstract TableUri address();
+    public final U address() {
+        return address;
+    }
 
     /** Returns the number of rows that were staged. Versions up to 1.0.0 may not record it. */
     protected abstract OptionalLong preparedRows(Connection connection) throws SQLException;
@@ -76,17 +86,20 @@ public abstract class StagedTable {
 
     /** The later checks compare the target with the staging table, so they rely on its rows. */
     final void requireStaged(Connection connection) throws SQLException {
-        Staging staging = staging();
         for (Staging it : reviewed.kept() ? List.of(staging, staging.kept()) : List.of(staging)) {
             if (!it.exists(connection)) {
-                throw address().errors().stagingMissing(it.sql());
+                throw address.errors().stagingMissing(it.sql());
             }
         }
         // A database without transactional DDL is inspected twice.
         rows = rows > 0 ? rows : staging.count(connection);
         if (rows != preparedRows(connection).orElse(rows)) {
-            throw address().errors().stagingMissing(staging.sql());
+            throw address.errors().stagingMissing(staging.sql());
         }
+    }
+
+    protected final long stagedRows() {
+        return rows;
     }
 
     /** Records that the staging table has become the target. */
@@ -94,20 +107,20 @@ public abstract class StagedTable {
         changes = Optional.of(new Changes(rows, 0, 0, 0));
     }
 
-    /** Plans an append, an upsert or a replacement, given the write for a number of rows. */
+    /** Plans an append, an upsert or a replacement. */
     protected final void planInsert(
-            Connection connection, ModeStatements modes, LongFunction<CheckedWrite> insert)
-            throws SQLException {
+            Connection connection, ModeStatements modes, CheckedWrite insert) throws SQLException {
         long replaced = 0;
         if (modes.options().mode() == Mode.REPLACE) {
             String count = modes.countReplaced();
             replaced = Connections.count(connection, count);
             writes.put(Phase.CLEAR, CheckedWrite.of(modes.deleteReplaced(), replaced, count));
         }
-        writes.put(Phase.WRITE, insert.apply(rows));
+        writes.put(Phase.WRITE, insert);
         if (modes.options().counted() && modes.columns().containsAll(modes.key())) {
             long inserted = modes.key().isEmpty() ? rows : modes.count(connection, rows).inserted();
             changes = Optional.of(new Changes(inserted, rows - inserted, 0, replaced));
+            unequal = inserted < rows ? modes.countUnwritten() : "";
         }
     }
 
@@ -120,6 +133,7 @@ public abstract class StagedTable {
         Changes found = modes.count(connection, rows);
         writes.put(Phase.WRITE, modes.writes(found));
         changes = Optional.of(found);
+        unequal = found.updated() > 0 ? modes.countUnwritten() : "";
         if (reviewed.coverage() == Coverage.PARTIAL) {
             return;
         }
@@ -129,7 +143,7 @@ public abstract class StagedTable {
             return;
         }
         boolean unknown = reviewed.coverage() == Coverage.UNKNOWN_KEYS;
-        ErrorCode outdated = address().code(SqlError.COMMIT_OUTDATED);
+        ErrorCode outdated = address.code(SqlError.COMMIT_OUTDATED);
         DeletionLimit most = modes.options().limit();
         limit =
                 it ->
@@ -139,7 +153,7 @@ public abstract class StagedTable {
                                 reviewed.missing(),
                                 unknown,
                                 outdated,
-                                address().place());
+                                address.place());
         long missing = Connections.count(connection, modes.countMissing());
         deletes(missing);
         if (missing > 0) {
@@ -164,8 +178,12 @@ public abstract class StagedTable {
         return writes.getOrDefault(phase, CheckedWrite.NONE);
     }
 
-    final Optional<Changes> changes() {
-        return changes;
+    /** A trigger can undo an update without changing the row count, so values are compared. */
+    final Optional<Changes> changes(Connection connection) throws SQLException {
+        long found = maySkip || unequal.isEmpty() ? 0 : Connections.count(connection, unequal);
+        Long other = found == 0 ? null : found;
+        return changes.map(it ->
+                new Changes(it.inserted(), it.updated(), it.unchanged(), it.deleted(), other));
     }
 
     /** Fails unless the statements of a phase, which reported these counts, did as predicted. */
@@ -176,8 +194,8 @@ public abstract class StagedTable {
             counts.forEach(this::deletes);
         }
         long skipped = write(phase).evidence().skipped(connection, counts);
-        if (skipped > 0 && !SinkOptions.maySkip(context) && !unchecked(connection)) {
-            throw address().errors().skipped(skipped);
+        if (skipped > 0 && !maySkip && !unchecked(connection)) {
+            throw address.errors().skipped(skipped);
         }
     }
 }

@@ -714,4 +714,14 @@ final class JdbcTablesIT {
         assertThat(warnings).extracting(Problem::code).containsExactly("RNK-JDBC-031");
         assertThat(warnings.getFirst().message()).endsWith("not copied: listed_later");
     }
+
+    @Test
+    void anUpdateThatATriggerUndoesIsCounted() throws Exception {
+        Contract contract = keyed("id int32", "v string");
+        load(sink("undone", "mode=merge", "schema=create"), contract, "1|a", "2|b");
+        SERVER.execute(
+                "CREATE TRIGGER undo_one BEFORE UPDATE ON undone FOR EACH ROW SET NEW.v = IF(OLD.id = 1, OLD.v, NEW.v)");
+        assertThat(load(sink("undone", "mode=merge"), contract, "1|x", "2|y"))
+                .isEqualTo(new Changes(0, 2, 0, 0, 1L));
+    }
 }

@@ -8,6 +8,8 @@ import io.runink.api.contract.Contract;
 import io.runink.connector.jdbc.read.GroupSnapshot;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.spi.connector.Network;
+import io.runink.spi.connector.SinkCommitter;
+import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SplitSource;
@@ -216,7 +218,11 @@ final class SqlServerConnectorIT {
 
         assertThatThrownBy(() ->
                         datasets.write(
-                                datasets.sink("diverted", "diverted-2", "mode=append"),
+                                datasets.sink(
+                                        "diverted",
+                                        "diverted-2",
+                                        "mode=append",
+                                        "skipped-rows=fail"),
                                 PAIRS,
                                 2,
                                 List.of(row("2", "b"), row("3", "c"))))
@@ -224,6 +230,14 @@ final class SqlServerConnectorIT {
         assertThat(server.query("SELECT id FROM diverted ORDER BY id"))
                 .containsExactly("1", "7", "8");
 
+        SinkContext routed = datasets.sink("diverted", "diverted-routed", "mode=append");
+        try (TwoPhaseWriter writer = datasets.connector().writer(routed);
+                SinkCommitter committer = datasets.connector().committer(routed)) {
+            Datasets.write(List.of(row("2", "b"), row("3", "c")), PAIRS, writer::write);
+            committer.commit(writer.prepare(), 3);
+            assertThat(writer.warnings()).singleElement().asString().contains("RNK-JDBC-032");
+        }
+        assertThat(server.query("SELECT id FROM diverted")).hasSize(4);
         server.execute("ALTER TABLE diverted ADD UNIQUE (id)");
         try (TwoPhaseWriter writer =
                 datasets.connector()

@@ -413,6 +413,38 @@ final class PostgresTablesIT {
     }
 
     @Test
+    void anEqualRowOfAViewDoesNotHideASkippedOne() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE behind (id int PRIMARY KEY, v text)",
+                "CREATE VIEW front AS TABLE behind",
+                "CREATE FUNCTION pass_on() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO behind SELECT NEW.* ON CONFLICT DO NOTHING; RETURN NULL; END'",
+                "CREATE TRIGGER pass_on INSTEAD OF INSERT ON front FOR EACH ROW EXECUTE FUNCTION pass_on()");
+        Contract contract = keyed("id int32", "v string");
+        load("front", contract, "schema=create;mode=append", "1|a");
+        assertThatThrownBy(() -> load("front", contract, "schema=create;mode=append", "1|a", "2|b"))
+                .hasMessageContainingAll("RNK-POSTGRES-028", "skipped 1 row,");
+        assertThat(SERVER.query("SELECT id FROM behind")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"upsert", "merge"})
+    void anUpdateThatATriggerUndoesIsCounted(String mode) throws Exception {
+        String table = "undone_" + mode;
+        String options = EVOLVE + ";mode=" + mode;
+        Contract contract = keyed("id int32", "v string");
+        load(table, contract, options, "1|a", "2|b");
+        SERVER.execute(
+                "CREATE OR REPLACE FUNCTION undo() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN OLD; END'",
+                "CREATE TRIGGER undo BEFORE UPDATE ON "
+                        + table
+                        + " FOR EACH ROW WHEN (OLD.id = 1) EXECUTE FUNCTION undo()");
+        assertThat(load(table, contract, options, "1|x", "2|y"))
+                .isEqualTo(new Changes(0, 2, 0, 0, 1L));
+        assertThat(load(table, contract, options + ";skipped-rows=allow", "1|x", "2|z").differing())
+                .isNull();
+    }
+
+    @Test
     void aCommitThatVersionOnePreparedMaySkipRows() throws Exception {
         SERVER.execute(
                 "CREATE TABLE earlier (id int)",

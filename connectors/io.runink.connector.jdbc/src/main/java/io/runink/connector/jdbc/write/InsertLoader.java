@@ -122,8 +122,9 @@ final class InsertLoader implements SinkDialect.Loader {
             new StagingChecks(connection, staging).target(options.mode());
             sink.requireMode();
         }
-        if (options.keyed() && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
-            String problem = "an INSTEAD OF trigger of " + address.place() + " may skip updates";
+        boolean open = options.keyed() || SinkOptions.skippedRows(sink.context()).isEmpty();
+        if (open && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
+            String problem = "an INSTEAD OF trigger of " + address.place() + " may skip rows";
             sink.warn(JdbcError.UNVERIFIED.problem(problem, "check the table with 'runi verify'"));
         }
         return plan;
@@ -257,7 +258,7 @@ final class InsertLoader implements SinkDialect.Loader {
             boolean trial = unchecked || parents.selfReferencing() || bare;
             parents.require(connection, together, trial);
             long skipped = checks.statements(load, trial, rows);
-            if (trial && skipped > 0 && !SinkOptions.maySkip(sink.context())) {
+            if (trial && skipped > 0 && !SinkOptions.skippedRows(sink.context()).equals("allow")) {
                 throw address.errors().skipped(skipped);
             }
         }

@@ -7,10 +7,12 @@ import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.StagedTable;
 import io.runink.relational.table.CheckedWrite;
+import io.runink.relational.table.CheckedWrite.Evidence;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableOptions;
 import io.runink.relational.table.TableOptions.SchemaPolicy;
@@ -25,11 +27,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The catalog queries and statements with which one sink is committed. */
-final class TableCommit extends StagedTable {
+final class TableCommit extends StagedTable<DatasetUri, StagingTable> {
 
-    private final DatasetUri address;
     private final PreparedCommit prepared;
-    private final StagingTable staging;
     private final TableOptions options;
     private TablePlan plan;
     private String now = "NULL";
@@ -37,22 +37,11 @@ final class TableCommit extends StagedTable {
 
     TableCommit(SinkContext context, Dialect dialect, String text) {
         PreparedCommit prepared = PreparedCommit.parse(text);
-        super(context, prepared.deletions());
+        DatasetUri uri = DatasetUri.parse(context.uri(), dialect);
+        super(context, uri, new StagingTable(uri, prepared.staging()), prepared.deletions());
         this.prepared = prepared;
-        this.address = DatasetUri.parse(context.uri(), dialect);
-        this.staging = new StagingTable(address, prepared.staging());
         this.options = TableOptions.of(context, JdbcError.OPTION);
         this.plan = new TablePlan(TargetTable.undefined(address, true), prepared.shape(options));
-    }
-
-    @Override
-    public DatasetUri address() {
-        return address;
-    }
-
-    @Override
-    public StagingTable staging() {
-        return staging;
     }
 
     boolean counted() {
@@ -104,25 +93,25 @@ final class TableCommit extends StagedTable {
         ModeStatements modes = statements();
         if (options.followsDeletes()) {
             planMerge(connection, modes, referenced);
-        } else if (address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
-            planInsert(connection, modes, rows -> staging.insert(modes, rows, "1 = 1"));
-        } else {
-            planBySize(connection, modes);
+            return;
         }
+        CheckedWrite insert = staging.insert(modes, stagedRows(), "1 = 1");
+        boolean sized =
+                SinkOptions.skippedRows(context()).equals("fail")
+                        && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty();
+        planInsert(connection, modes, sized ? insert.also(bySize(connection, modes)) : insert);
     }
 
     /** An INSTEAD OF trigger counts the rows that it receives, so the size is checked too. */
-    private void planBySize(Connection connection, ModeStatements modes) throws SQLException {
+    private Evidence bySize(Connection connection, ModeStatements modes) throws SQLException {
         String size = "SELECT count(*) FROM " + address.sql();
         boolean replaces = options.mode() == Mode.REPLACE;
         long added = Connections.count(connection, "SELECT count(*)" + staging.added(modes.key()));
         long expected = added + (replaces ? 0 : Connections.count(connection, size));
-        CheckedWrite.Evidence bySize =
-                (on, _) -> {
-                    long lacking = expected - Connections.count(on, size);
-                    return replaces ? Math.abs(lacking) : lacking;
-                };
-        planInsert(connection, modes, rows -> staging.insert(modes, rows, "1 = 1").also(bySize));
+        return (on, _) -> {
+            long lacking = expected - Connections.count(on, size);
+            return replaces ? Math.abs(lacking) : lacking;
+        };
     }
 
     @Override

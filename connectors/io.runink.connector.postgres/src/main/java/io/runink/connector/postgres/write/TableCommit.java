@@ -8,6 +8,7 @@ import io.runink.relational.CommitLog;
 import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.commit.StagedTable;
+import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableColumn;
 import io.runink.relational.table.TableOptions;
@@ -29,11 +30,9 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /** The catalog queries, locks and statements with which one sink is committed. */
-final class TableCommit extends StagedTable {
+final class TableCommit extends StagedTable<DatasetUri, StagingTable> {
 
-    private final DatasetUri address;
     private final PreparedCommit prepared;
-    private final StagingTable staging;
     private final TableOptions options;
     private boolean rehearsal;
     private boolean created;
@@ -42,23 +41,12 @@ final class TableCommit extends StagedTable {
 
     TableCommit(SinkContext context, String text) {
         PreparedCommit prepared = PreparedCommit.parse(text);
-        super(context, prepared.deletions());
-        this.address = DatasetUri.parse(context.uri());
+        DatasetUri uri = DatasetUri.parse(context.uri());
+        super(context, uri, new StagingTable(uri, prepared.staging()), prepared.deletions());
         this.prepared = prepared;
-        this.staging = new StagingTable(address, prepared.staging());
         this.options =
                 TableOptions.of(context, PostgresError.OPTION)
                         .renamed(it -> prepared.names().getOrDefault(it, it));
-    }
-
-    @Override
-    public StagingTable staging() {
-        return staging;
-    }
-
-    @Override
-    public DatasetUri address() {
-        return address;
     }
 
     /** Returns whether rows may be deleted, so that others can no longer refer to them. */
@@ -152,7 +140,11 @@ final class TableCommit extends StagedTable {
                 deleted = Optional.of(modes.missing());
             }
         } else {
-            planInsert(connection, modes, rows -> TableStatements.insertAll(modes, rows));
+            CheckedWrite insert = TableStatements.insertAll(modes, stagedRows());
+            if (options.mode() == Mode.APPEND) {
+                insert = insert.also(TableStatements.growth(connection, modes, stagedRows()));
+            }
+            planInsert(connection, modes, insert);
         }
     }
 

@@ -10,6 +10,7 @@ import io.runink.relational.table.TargetTable.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,24 @@ record TableStatements(TargetTable table, TableShape shape) implements ModeState
         return shape.options().where().stream()
                 .map(it -> " AND " + Sql.name(it.column()) + " = " + Sql.text(it.value()))
                 .collect(Collectors.joining("", "true", ""));
+    }
+
+    /** Without xmin, an equal existing row could hide a skipped one, so the size is compared. */
+    static CheckedWrite.Evidence growth(Connection connection, ModeStatements modes, long rows)
+            throws SQLException {
+        String routed =
+                """
+                SELECT (relhasrules OR relhastriggers) AND has_table_privilege(oid, 'SELECT')
+                FROM pg_class WHERE oid = %s::regclass AND EXISTS (%s)
+                """
+                        .formatted(Sql.text(modes.target()), withoutXmin(modes));
+        Optional<String> found = Connections.ask(connection, routed);
+        if (!found.equals(Optional.of("t"))) {
+            return (_, counts) -> found.isEmpty() ? 0 : rows - counts.getFirst();
+        }
+        String size = modes.countCurrent();
+        long total = Connections.count(connection, size) + rows;
+        return (on, counts) -> counts.getFirst() == rows ? 0 : total - Connections.count(on, size);
     }
 
     /** Appends the staged rows or, with a key, upserts them. */
@@ -40,15 +59,17 @@ record TableStatements(TargetTable table, TableShape shape) implements ModeState
                 (on, counts) -> counts.getFirst() == rows ? 0 : unwritten(on, modes));
     }
 
+    private static String withoutXmin(ModeStatements modes) {
+        return "SELECT FROM pg_class WHERE relkind NOT IN ('r', 'p') AND oid IN "
+                + Sql.tree(modes.target());
+    }
+
     private static long unwritten(Connection connection, ModeStatements modes) throws SQLException {
         if (!modes.key().isEmpty() && modes.columns().containsAll(modes.key())) {
             return Connections.count(connection, modes.countUnwritten());
         }
         // An equal row from an earlier transaction is no evidence of an append.
-        String withoutXmin = "SELECT FROM pg_class WHERE relkind NOT IN ('r', 'p') AND oid IN ";
-        boolean recent =
-                modes.key().isEmpty()
-                        && !Connections.any(connection, withoutXmin + Sql.tree(modes.target()));
+        boolean recent = modes.key().isEmpty() && !Connections.any(connection, withoutXmin(modes));
         String select = "SELECT ROW(" + Sql.names(modes.columns()) + ")::text FROM ";
         String written = select + modes.target() + (recent ? " WHERE age(xmin) <= 0" : "");
         return Connections.count(

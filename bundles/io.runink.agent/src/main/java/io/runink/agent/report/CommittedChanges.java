@@ -1,0 +1,43 @@
+package io.runink.agent.report;
+
+import io.runink.agent.error.AgentError;
+import io.runink.api.error.Problem;
+import io.runink.api.run.RunReport;
+import io.runink.api.run.RunReport.Changes;
+import io.runink.api.run.RunReport.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Adds the results of the sinks' commits to a report. */
+public final class CommittedChanges {
+
+    private CommittedChanges() {}
+
+    /** Returns a copy of the report whose outputs have the given changes, by sink. */
+    public static RunReport add(RunReport report, Map<String, Changes> bySink) {
+        List<Output> outputs = new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>(report.warnings());
+        for (Output it : report.outputs()) {
+            Changes rows = bySink.get(it.name());
+            if (rows != null && rows.differing() != null) {
+                warnings.add(differing(it.name(), rows.differing()));
+                // Nodes that run 1.0.0 could not store the additional count.
+                rows =
+                        new Changes(
+                                rows.inserted(), rows.updated(), rows.unchanged(), rows.deleted());
+            }
+            outputs.add(new Output(it.name(), it.uri(), it.rows(), it.bytes(), it.sha256(), rows));
+        }
+        return Reports.copy(report, outputs, warnings);
+    }
+
+    private static Problem differing(String sink, long rows) {
+        return AgentError.VALUES_DIFFER.problem(
+                "the table of '%s' has other values than the run wrote in %d %s, so a trigger"
+                                .formatted(sink, rows, rows == 1 ? "row" : "rows")
+                        + " has changed or undone updates",
+                "list the rows with 'runi verify'; if this is intended, add"
+                        + " skipped-rows=\"allow\" to the sink");
+    }
+}
