@@ -64,6 +64,7 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(Field.class, Set.of("maskTo", "was")),
                     Map.entry(RunReport.StepFigures.class, Set.of("earlierClaims")),
                     Map.entry(RunReport.Output.class, Set.of("changes")),
+                    Map.entry(RunReport.Changes.class, Set.of("differing")),
                     Map.entry(Node.Dlq.class, Set.of("options")),
                     Map.entry(RunRecord.Publication.class, Set.of("access")),
                     Map.entry(BarnCommand.CommitRun.class, Set.of("bookmarks")),
