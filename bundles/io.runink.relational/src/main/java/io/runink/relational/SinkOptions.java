@@ -16,7 +16,7 @@ public final class SinkOptions {
 
     public static final String SKIPPED_ROWS =
             "skipped-rows=choice:fail|allow:whether a policy, trigger or rule of the table may"
-                    + " skip rows; by default, the commit fails";
+                    + " skip rows; by default, the commit fails if its row count shows that";
 
     private SinkOptions() {}
 

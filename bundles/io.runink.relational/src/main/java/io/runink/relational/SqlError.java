@@ -29,7 +29,8 @@ public enum SqlError {
     LOCKED,
     SERVER_FAILED,
     ROWS_SKIPPED,
-    TABLES_UNREAD;
+    TABLES_UNREAD,
+    UNVERIFIED;
 
     /** Creates the exception. The first {@code %s} in the problem stands for the quoted URI. */
     public RuninkException at(TableUri table, String problem, String remedy) {

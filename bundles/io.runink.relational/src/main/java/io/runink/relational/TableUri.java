@@ -6,7 +6,6 @@ import io.runink.api.error.RuninkException;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,28 +20,30 @@ public interface TableUri {
         private static final Pattern TABLE = Pattern.compile("(?:" + NAME + "\\.)?" + NAME);
 
         /**
-         * Parses {@code scheme://HOST/DATABASE/[SCHEMA.]TABLE}; empty if the URI has another form.
+         * Parses {@code scheme://HOST/DATABASE/[SCHEMA.]TABLE}.
          *
          * @param schemas whether the database has schemas; only then can names be in double quotes
          * @param fold the function that resolves an unquoted name
          */
-        public static Optional<Parts> parse(
-                String uri, boolean schemas, UnaryOperator<String> fold) {
+        public static Parts parse(
+                String uri, boolean schemas, UnaryOperator<String> fold, ErrorCode invalid) {
             RemoteUri server = RemoteUri.parse(uri).orElse(null);
+            String problem = "'" + uri + "' does not specify a host, a database and a table";
+            String remedy = "specify HOST/DATABASE/" + (schemas ? "SCHEMA.TABLE" : "TABLE");
             if (server == null || server.name().isEmpty() || server.name().startsWith("/")) {
-                return Optional.empty();
+                throw invalid.exception(problem, remedy);
             }
             String[] path = server.name().split("/", 2);
             String rest = path.length > 1 ? path[1] : "";
             if (rest.isEmpty() || !schemas) {
-                return Optional.of(new Parts(server, path[0], "", rest));
+                return new Parts(server, path[0], "", rest);
             }
             Matcher names = TABLE.matcher(rest);
             if (!names.matches()) {
-                return Optional.empty();
+                throw invalid.exception(problem, remedy);
             }
             String schema = names.group(1) == null ? "" : resolve(names.group(1), fold);
-            return Optional.of(new Parts(server, path[0], schema, resolve(names.group(2), fold)));
+            return new Parts(server, path[0], schema, resolve(names.group(2), fold));
         }
 
         private static String resolve(String name, UnaryOperator<String> fold) {
@@ -57,11 +58,15 @@ public interface TableUri {
 
     String database();
 
+    String schema();
+
     /** Returns the table or view; empty if the URI names only the database. */
     String table();
 
     /** Returns the quoted table name for SQL. */
-    String sql();
+    default String sql() {
+        return (schema().isEmpty() ? "" : name(schema()) + ".") + name(table());
+    }
 
     /** Returns a name for SQL that is valid whichever database a connection has selected. */
     default String qualified() {

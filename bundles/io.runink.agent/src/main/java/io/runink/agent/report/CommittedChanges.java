@@ -34,9 +34,9 @@ public final class CommittedChanges {
 
     private static Problem differing(String sink, long rows) {
         return AgentError.VALUES_DIFFER.problem(
-                "the table of '%s' has other values than the run wrote in %d %s, so a trigger"
+                "the table of '%s' differs from what the run wrote in %d %s, so a trigger"
                                 .formatted(sink, rows, rows == 1 ? "row" : "rows")
-                        + " has changed or undone updates",
+                        + " has altered or undone changes",
                 "list the rows with 'runi verify'; if this is intended, add"
                         + " skipped-rows=\"allow\" to the sink");
     }

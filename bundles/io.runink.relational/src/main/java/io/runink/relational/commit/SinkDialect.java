@@ -21,8 +21,6 @@ import org.apache.arrow.vector.types.pojo.Schema;
 public interface SinkDialect extends SinkGroup {
     /** Fills one staging table. The methods correspond to those of {@code TwoPhaseWriter}. */
     interface Loader {
-        Load load();
-
         /** Stages a batch, except for the rows that it rejects. */
         void send(Batch batch) throws SQLException;
 

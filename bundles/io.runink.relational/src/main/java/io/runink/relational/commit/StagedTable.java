@@ -15,6 +15,7 @@ import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +36,19 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
         DELETE
     }
 
+    /** Queries that count the rows that are not as they should be after the commit. */
+    protected final List<String> residuals = new ArrayList<>();
+
     protected final U address;
     protected final S staging;
     private final SinkContext context;
     private final Deletions reviewed;
     private final boolean maySkip;
+    private final boolean strict;
     private final Map<Phase, CheckedWrite> writes = new EnumMap<>(Phase.class);
     private Optional<Changes> changes = Optional.empty();
-    private String unequal = "";
     private long rows;
+    private long deleted;
     private LongConsumer limit = _ -> {};
 
     protected StagedTable(SinkContext context, U address, S staging, Deletions reviewed) {
@@ -52,6 +57,7 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
         this.context = context;
         this.reviewed = reviewed;
         this.maySkip = SinkOptions.skippedRows(context).equals("allow");
+        this.strict = SinkOptions.skippedRows(context).equals("fail");
     }
 
     public final SinkContext context() {
@@ -77,6 +83,11 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
 
     /** Creates or changes the target. */
     protected abstract void alter(Connection connection) throws SQLException;
+
+    /** Runs any deferred triggers. Returns false only if the target certainly has no triggers. */
+    protected boolean settle(Connection connection) throws SQLException {
+        return true;
+    }
 
     /** Calls {@link #planMerge}, {@link #planInsert} or {@link #planNothing}. */
     protected abstract void plan(Connection connection) throws SQLException;
@@ -110,17 +121,20 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
     /** Plans an append, an upsert or a replacement. */
     protected final void planInsert(
             Connection connection, ModeStatements modes, CheckedWrite insert) throws SQLException {
-        long replaced = 0;
+        String count = modes.countReplaced();
         if (modes.options().mode() == Mode.REPLACE) {
-            String count = modes.countReplaced();
-            replaced = Connections.count(connection, count);
-            writes.put(Phase.CLEAR, CheckedWrite.of(modes.deleteReplaced(), replaced, count));
+            deleted = Connections.count(connection, count);
+            writes.put(Phase.CLEAR, CheckedWrite.of(modes.deleteReplaced(), deleted, count));
+            residuals.add(count.replaceFirst("count\\(\\*\\)", "abs($0 - " + rows + ")"));
+        } else if (strict && modes.key().isEmpty()) {
+            long size = Connections.count(connection, count) + rows;
+            residuals.add(count.replaceFirst("count", size + " - $0"));
         }
         writes.put(Phase.WRITE, insert);
         if (modes.options().counted() && modes.columns().containsAll(modes.key())) {
             long inserted = modes.key().isEmpty() ? rows : modes.count(connection, rows).inserted();
-            changes = Optional.of(new Changes(inserted, rows - inserted, 0, replaced));
-            unequal = inserted < rows ? modes.countUnwritten() : "";
+            changes = Optional.of(new Changes(inserted, rows - inserted, 0, 0));
+            residuals.addAll(modes.key().isEmpty() ? List.of() : List.of(modes.countUnwritten()));
         }
     }
 
@@ -133,7 +147,7 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
         Changes found = modes.count(connection, rows);
         writes.put(Phase.WRITE, modes.writes(found));
         changes = Optional.of(found);
-        unequal = found.updated() > 0 ? modes.countUnwritten() : "";
+        residuals.addAll(found.unchanged() == rows ? List.of() : List.of(modes.countUnwritten()));
         if (reviewed.coverage() == Coverage.PARTIAL) {
             return;
         }
@@ -157,6 +171,7 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
         long missing = Connections.count(connection, modes.countMissing());
         deletes(missing);
         if (missing > 0) {
+            residuals.add(modes.countMissing());
             writes.put(
                     referenced ? Phase.DELETE : Phase.CLEAR,
                     CheckedWrite.of(modes.deleteMissing(), missing, modes.countMissing()));
@@ -165,25 +180,26 @@ public abstract class StagedTable<U extends TableUri, S extends Staging> {
 
     private void deletes(long count) {
         limit.accept(count);
-        changes =
-                changes.map(it ->
-                        new Changes(
-                                it.inserted(),
-                                it.updated(),
-                                it.unchanged(),
-                                Math.max(it.deleted(), count)));
+        deleted = Math.max(deleted, count);
     }
 
     public final CheckedWrite write(Phase phase) {
         return writes.getOrDefault(phase, CheckedWrite.NONE);
     }
 
-    /** A trigger can undo an update without changing the row count, so values are compared. */
+    /** A trigger can undo any change without affecting a row count, so the result is compared. */
     final Optional<Changes> changes(Connection connection) throws SQLException {
-        long found = maySkip || unequal.isEmpty() ? 0 : Connections.count(connection, unequal);
+        boolean compare = !residuals.isEmpty() && (strict || (!maySkip && changes.isPresent()));
+        long found = 0;
+        for (String count : compare && settle(connection) ? residuals : List.<String>of()) {
+            found += Math.max(0, Connections.count(connection, count));
+        }
+        if (found > 0 && strict) {
+            throw address.errors().skipped(found);
+        }
         Long other = found == 0 ? null : found;
-        return changes.map(it ->
-                new Changes(it.inserted(), it.updated(), it.unchanged(), it.deleted(), other));
+        return changes.map(
+                it -> new Changes(it.inserted(), it.updated(), it.unchanged(), deleted, other));
     }
 
     /** Fails unless the statements of a phase, which reported these counts, did as predicted. */

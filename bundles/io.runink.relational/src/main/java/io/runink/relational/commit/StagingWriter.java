@@ -32,6 +32,7 @@ public final class StagingWriter implements TwoPhaseWriter {
     private final List<Problem> warnings = new ArrayList<>();
     private @Nullable Contract contract;
     private List<OtherSink> others = List.of();
+    private List<String> columns = List.of();
     private @Nullable Connection held;
     private @Nullable Loader loader;
     private long sent;
@@ -55,8 +56,20 @@ public final class StagingWriter implements TwoPhaseWriter {
         return contract == null ? ContractTypes.infer(rows, types) : contract;
     }
 
+    /** Records the written columns, which a failure may then name. */
+    public void writes(List<String> names) {
+        columns = names;
+    }
+
     public void warn(Problem warning) {
         warnings.add(warning);
+    }
+
+    /** Warns that a trigger may count rows that it does not store. */
+    public void warnInsteadOf() {
+        String problem = "an INSTEAD OF trigger of " + address.place() + " may skip rows";
+        String remedy = "run 'runi verify', or add skipped-rows=\"fail\" or \"allow\" to the sink";
+        warn(address.code(SqlError.UNVERIFIED).problem(problem, remedy));
     }
 
     @Override
@@ -126,7 +139,7 @@ public final class StagingWriter implements TwoPhaseWriter {
             }
             loader.send(batch);
         } catch (SQLException e) {
-            throw failure(e);
+            throw address.failure(e, columns);
         } finally {
             if (loader == null) {
                 close();
@@ -144,7 +157,7 @@ public final class StagingWriter implements TwoPhaseWriter {
             release(true);
             return state;
         } catch (SQLException e) {
-            throw failure(e);
+            throw address.failure(e, columns);
         }
     }
 
@@ -153,7 +166,7 @@ public final class StagingWriter implements TwoPhaseWriter {
         try {
             loader().keep(keys);
         } catch (SQLException e) {
-            throw failure(e);
+            throw address.failure(e, columns);
         }
     }
 
@@ -164,7 +177,7 @@ public final class StagingWriter implements TwoPhaseWriter {
             release(true);
             return review;
         } catch (SQLException e) {
-            throw failure(e);
+            throw address.failure(e, columns);
         }
     }
 
@@ -173,10 +186,6 @@ public final class StagingWriter implements TwoPhaseWriter {
             throw new IllegalStateException("no batch was written, not even an empty one");
         }
         return loader;
-    }
-
-    private RuninkException failure(SQLException e) {
-        return address.failure(e, loader == null ? List.of() : loader.load().columns());
     }
 
     @Override

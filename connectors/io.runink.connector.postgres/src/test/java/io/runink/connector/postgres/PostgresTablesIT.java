@@ -426,6 +426,68 @@ final class PostgresTablesIT {
         assertThat(SERVER.query("SELECT id FROM behind")).containsExactly("1");
     }
 
+    @Test
+    void aTriggerThatReportsASkippedRowIsDetectedOnRequest() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE claimed (id int PRIMARY KEY, v text)",
+                "CREATE VIEW claiming AS TABLE claimed",
+                "CREATE FUNCTION claim() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO claimed SELECT NEW.* ON CONFLICT DO NOTHING; RETURN NEW; END'",
+                "CREATE TRIGGER claim INSTEAD OF INSERT ON claiming FOR EACH ROW EXECUTE FUNCTION claim()");
+        Contract contract = keyed("id int32", "v string");
+        String options = "schema=create;mode=append;skipped-rows=fail";
+        load("claiming", contract, options, "1|a");
+        assertThatThrownBy(() -> load("claiming", contract, options, "1|x", "2|b"))
+                .hasMessageContainingAll("RNK-POSTGRES-028", "skipped 1 row,");
+        try (TwoPhaseWriter writer =
+                CONNECTOR.writer(Datasets.sink("claiming", "claiming-run", "mode=append"))) {
+            writer.describe(contract, List.of());
+            Datasets.write(Datasets.rows("3|c"), contract, writer::write);
+            assertThat(writer.warnings()).singleElement().asString().contains("RNK-POSTGRES-030");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "flag|merge;deleted=gone|TRIGGER t BEFORE UPDATE ON %s|RETURN OLD",
+                "close|history|TRIGGER t BEFORE UPDATE ON %s|RETURN OLD",
+                "insert|merge|TRIGGER t AFTER INSERT ON %s|DELETE FROM %s WHERE id = 3; RETURN NULL",
+                "replace|replace|TRIGGER t AFTER INSERT ON %s|DELETE FROM %s WHERE id = 3; RETURN NULL",
+                "delete|merge|CONSTRAINT TRIGGER t AFTER DELETE ON %s INITIALLY DEFERRED|INSERT INTO %s SELECT OLD.*; RETURN NULL"
+            })
+    void anyChangeThatATriggerUndoesIsCounted(String name, String mode, String when, String body)
+            throws Exception {
+        String table = "reverted_" + name;
+        String options =
+                EVOLVE + ";mode=" + mode + (mode.equals("replace") ? "" : ";most-deleted=100");
+        Contract contract = keyed("id int32", "v string");
+        load(table, contract, options, "1|a", "2|b");
+        SERVER.execute(
+                "CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN %s; END'"
+                        .formatted(table, body.formatted(table)),
+                "CREATE "
+                        + when.formatted(table)
+                        + " FOR EACH ROW EXECUTE FUNCTION "
+                        + table
+                        + "()");
+
+        assertThatThrownBy(
+                        () -> load(table, contract, options + ";skipped-rows=fail", "1|a", "3|c"))
+                .hasMessageContainingAll("RNK-POSTGRES-028", "skipped 1 row,");
+        assertThat(load(table, contract, options, "1|a", "3|c").differing()).isEqualTo(1);
+    }
+
+    @Test
+    void aViewThatCannotBeReadStillAcceptsRows() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE unread (id int, v text)",
+                "INSERT INTO unread VALUES (0, 'fails')",
+                "CREATE VIEW unreadable AS SELECT * FROM unread WHERE 1 / id > 0");
+        load("unreadable", keyed("id int32", "v string"), "schema=create;mode=append", "1|a");
+        assertThat(SERVER.query("SELECT id FROM unread ORDER BY id")).containsExactly("0", "1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"upsert", "merge"})
     void anUpdateThatATriggerUndoesIsCounted(String mode) throws Exception {

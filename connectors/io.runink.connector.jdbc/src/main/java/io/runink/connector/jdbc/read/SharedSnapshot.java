@@ -222,7 +222,6 @@ public final class SharedSnapshot implements SplitSource {
         all.forEach(Connections::abort);
         all.clear();
         idle.clear();
-
         unlock();
     }
 }

@@ -29,16 +29,9 @@ public record DatasetUri(
 
     /** Parses an absolute URI. */
     public static DatasetUri parse(String uri, Dialect dialect) {
-        Parts it =
-                Parts.parse(uri, dialect.has(DialectFeature.SCHEMAS), dialect::plain)
-                        .orElseThrow(() -> refused(uri));
+        boolean schemas = dialect.has(DialectFeature.SCHEMAS);
+        Parts it = Parts.parse(uri, schemas, dialect::plain, JdbcError.ADDRESS);
         return new DatasetUri(dialect, it.server(), it.database(), it.schema(), it.table());
-    }
-
-    private static RuninkException refused(String uri) {
-        return JdbcError.ADDRESS.exception(
-                "'" + uri + "' does not specify a host, a database and a table",
-                "specify HOST/DATABASE/TABLE after the scheme");
     }
 
     /** Formats the name of a table for use in a URI. */
@@ -79,11 +72,6 @@ public record DatasetUri(
     @Override
     public DatasetUri beside(String other) {
         return new DatasetUri(dialect, server, database, schema, other);
-    }
-
-    @Override
-    public String sql() {
-        return dialect.name(schema, table);
     }
 
     /** Runs a query of the dialect. There are no rows if the database does not need it. */

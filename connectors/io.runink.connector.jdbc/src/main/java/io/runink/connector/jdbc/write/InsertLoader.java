@@ -83,6 +83,7 @@ final class InsertLoader implements SinkDialect.Loader {
         new TablePlan(table, plan.shape()).require(rows, types);
         MysqlSyntax syntax = new MysqlSyntax(plan, "NULL");
         load = new Load(staging, plan, table, syntax, syntax.rows(staging));
+        sink.writes(load.columns());
         rules = new RowConstraints(address, load, load.columns());
         parents = ParentSinks.find(sink, staging, plan);
         lookups = rules.lookups(syntax);
@@ -122,10 +123,10 @@ final class InsertLoader implements SinkDialect.Loader {
             new StagingChecks(connection, staging).target(options.mode());
             sink.requireMode();
         }
-        boolean open = options.keyed() || SinkOptions.skippedRows(sink.context()).isEmpty();
+        String skipped = SinkOptions.skippedRows(sink.context());
+        boolean open = skipped.isEmpty() || (options.keyed() && skipped.equals("fail"));
         if (open && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty()) {
-            String problem = "an INSTEAD OF trigger of " + address.place() + " may skip rows";
-            sink.warn(JdbcError.UNVERIFIED.problem(problem, "check the table with 'runi verify'"));
+            sink.warnInsteadOf();
         }
         return plan;
     }
@@ -134,11 +135,6 @@ final class InsertLoader implements SinkDialect.Loader {
         return "INSERT INTO %s (%s) VALUES (?%s)"
                 .formatted(
                         table.sql(), table.target().names(names), ", ?".repeat(names.size() - 1));
-    }
-
-    @Override
-    public Load load() {
-        return load;
     }
 
     @Override

@@ -1,18 +1,13 @@
 package io.runink.connector.jdbc.write;
 
 import io.runink.connector.jdbc.dialect.Dialect;
-import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.relational.CommitLog;
-import io.runink.relational.Connections;
-import io.runink.relational.SinkOptions;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.commit.Conditions;
 import io.runink.relational.commit.StagedTable;
-import io.runink.relational.table.CheckedWrite;
-import io.runink.relational.table.CheckedWrite.Evidence;
 import io.runink.relational.table.ModeStatements;
 import io.runink.relational.table.TableOptions;
 import io.runink.relational.table.TableOptions.SchemaPolicy;
@@ -95,23 +90,10 @@ final class TableCommit extends StagedTable<DatasetUri, StagingTable> {
             planMerge(connection, modes, referenced);
             return;
         }
-        CheckedWrite insert = staging.insert(modes, stagedRows(), "1 = 1");
-        boolean sized =
-                SinkOptions.skippedRows(context()).equals("fail")
-                        && !address.rows(connection, Sql.INSTEAD_OF, address.sql()).isEmpty();
-        planInsert(connection, modes, sized ? insert.also(bySize(connection, modes)) : insert);
-    }
-
-    /** An INSTEAD OF trigger counts the rows that it receives, so the size is checked too. */
-    private Evidence bySize(Connection connection, ModeStatements modes) throws SQLException {
-        String size = "SELECT count(*) FROM " + address.sql();
-        boolean replaces = options.mode() == Mode.REPLACE;
-        long added = Connections.count(connection, "SELECT count(*)" + staging.added(modes.key()));
-        long expected = added + (replaces ? 0 : Connections.count(connection, size));
-        return (on, _) -> {
-            long lacking = expected - Connections.count(on, size);
-            return replaces ? Math.abs(lacking) : lacking;
-        };
+        planInsert(connection, modes, staging.insert(modes, stagedRows(), "1 = 1"));
+        if (options.keyed() && !counted()) {
+            residuals.add("SELECT count(*)" + staging.added(modes.key()));
+        }
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.runink.connector.postgres.read;
 
-import io.runink.relational.Connections;
+import io.runink.connector.postgres.server.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,16 +53,7 @@ record WalPosition(long timeline, long position, long started) {
 
     /** Evaluates an expression on the log. Returns empty if the server does not expose its log. */
     static Optional<String> query(Connection connection, String expression) throws SQLException {
-        Savepoint before = connection.setSavepoint();
-        try {
-            return Optional.of(Connections.value(connection, "SELECT " + expression));
-        } catch (SQLException e) {
-            if (!UNSUPPORTED.contains(String.valueOf(e.getSQLState()))) {
-                throw e;
-            }
-            connection.rollback(before);
-            return Optional.empty();
-        }
+        return Transactions.attempt(connection, UNSUPPORTED::contains, "SELECT " + expression);
     }
 
     static WalPosition parse(String text) {

@@ -21,15 +21,9 @@ public record DatasetUri(RemoteUri server, String database, String schema, Strin
 
     /** Parses an absolute URI. */
     public static DatasetUri parse(String uri) {
-        Parts it = Parts.parse(uri, true, name -> name).orElseThrow(() -> refused(uri));
+        Parts it = Parts.parse(uri, true, name -> name, PostgresError.ADDRESS);
         String schema = it.schema().isEmpty() && !it.table().isEmpty() ? "public" : it.schema();
         return new DatasetUri(it.server(), it.database(), schema, it.table());
-    }
-
-    private static RuninkException refused(String uri) {
-        return PostgresError.ADDRESS.exception(
-                "'" + uri + "' is not of the form postgres://HOST/DATABASE/SCHEMA.TABLE",
-                "specify the database and the table");
     }
 
     /** Formats a name for use in a URI. */
@@ -68,10 +62,5 @@ public record DatasetUri(RemoteUri server, String database, String schema, Strin
     @Override
     public String toString() {
         return server.toString();
-    }
-
-    @Override
-    public String sql() {
-        return Sql.name(schema, table);
     }
 }

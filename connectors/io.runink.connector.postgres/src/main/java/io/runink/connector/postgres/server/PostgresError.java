@@ -63,7 +63,9 @@ public enum PostgresError implements ErrorCode {
     /** The server did not change some of the rows that a commit had to change. */
     ROWS_SKIPPED("RNK-POSTGRES-028", ErrorType.USER),
     /** A warning: a group of sources lacks tables that it should read. */
-    TABLES_UNREAD("RNK-POSTGRES-029", ErrorType.USER);
+    TABLES_UNREAD("RNK-POSTGRES-029", ErrorType.USER),
+    /** A warning: a trigger may report rows that it has not stored. */
+    UNVERIFIED("RNK-POSTGRES-030", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;

@@ -1,16 +1,14 @@
 package io.runink.connector.postgres.server;
 
 import io.runink.api.error.Problem;
-import io.runink.relational.Connections;
 import io.runink.spi.connector.SourceContext;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 
 /** Detects that row-level security may hide rows from the user. */
 public final class RowSecurity {
 
-    private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final String NO_PRIVILEGE = "42501";
 
     private RowSecurity() {}
 
@@ -20,20 +18,9 @@ public final class RowSecurity {
      * function reads while it is executed are not detected.
      */
     public static boolean applies(Connection connection, String from) throws SQLException {
-        Savepoint before = connection.setSavepoint();
-        boolean applies = false;
-        try {
-            Connections.run(
-                    connection, "SET LOCAL row_security = off", "SELECT FROM " + from + " LIMIT 0");
-        } catch (SQLException e) {
-            if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
-                throw e;
-            }
-            applies = true;
-        }
-        connection.rollback(before);
-        connection.releaseSavepoint(before);
-        return applies;
+        String select = "SELECT EXISTS (SELECT FROM " + from + " LIMIT 0)";
+        String off = "SET LOCAL row_security = off";
+        return Transactions.attempt(connection, NO_PRIVILEGE::equals, select, off).isEmpty();
     }
 
     public static void report(SourceContext context) {

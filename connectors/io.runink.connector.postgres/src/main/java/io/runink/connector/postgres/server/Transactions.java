@@ -3,7 +3,10 @@ package io.runink.connector.postgres.server;
 import io.runink.relational.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Begins transactions. Every statement runs in one, and every setting ends with it: behind a pooler
@@ -79,5 +82,24 @@ public final class Transactions {
     public static void commitDurably(Connection connection) throws SQLException {
         Connections.run(connection, DURABLE);
         connection.commit();
+    }
+
+    /** Returns the value of a query, or empty after an expected error. Settings are rolled back. */
+    public static Optional<String> attempt(
+            Connection connection, Predicate<String> expected, String select, String... settings)
+            throws SQLException {
+        Savepoint before = connection.setSavepoint();
+        Optional<String> value = Optional.empty();
+        try {
+            Connections.run(connection, settings);
+            value = Optional.of(Connections.value(connection, select));
+        } catch (SQLException e) {
+            if (!expected.test(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+        }
+        connection.rollback(before);
+        connection.releaseSavepoint(before);
+        return value;
     }
 }

@@ -11,6 +11,7 @@ import io.runink.connector.postgres.server.Sql;
 import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
 import io.runink.relational.commit.Batch;
@@ -78,6 +79,7 @@ final class CopyLoader implements SinkDialect.Loader {
         new TablePlan(table, draft.shape()).require(given, TYPES);
         TableStatements syntax = new TableStatements(table, draft.shape());
         load = new Load(staging, changes.plan(), table, syntax, changes.rows());
+        sink.writes(load.columns());
         requireKey(load);
         new NestedCompatibility(connection, address.errors()).require(load, contract);
         if (old.exists()) {
@@ -127,6 +129,13 @@ final class CopyLoader implements SinkDialect.Loader {
                 && RowSecurity.applies(connection, address.sql())) {
             sink.warn(RowSecurity.ofTarget(address));
         }
+        // 64 is TRIGGER_TYPE_INSTEAD, and 4 is TRIGGER_TYPE_INSERT.
+        String select = "SELECT 1 FROM pg_trigger WHERE tgtype & 68 = 68 AND tgrelid = ?::regclass";
+        if (options.mode() == Mode.APPEND
+                && SinkOptions.skippedRows(sink.context()).isEmpty()
+                && Connections.ask(connection, select, address.sql()).isPresent()) {
+            sink.warnInsteadOf();
+        }
     }
 
     /** Returns whether NULL in a column rejects a row. */
@@ -146,11 +155,6 @@ final class CopyLoader implements SinkDialect.Loader {
         }
         CommitLogs.open(connection, staging.target(), sink.context()).require(connection);
         return Connections.any(connection, StagingTable.UNPUBLISHED);
-    }
-
-    @Override
-    public Load load() {
-        return load;
     }
 
     @Override

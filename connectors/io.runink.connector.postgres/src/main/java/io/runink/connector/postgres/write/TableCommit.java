@@ -49,6 +49,15 @@ final class TableCommit extends StagedTable<DatasetUri, StagingTable> {
                         .renamed(it -> prepared.names().getOrDefault(it, it));
     }
 
+    @Override
+    protected boolean settle(Connection connection) throws SQLException {
+        String tree = Sql.tree(address.sql());
+        String triggers = "SELECT FROM pg_trigger WHERE NOT tgisinternal AND tgrelid IN " + tree;
+        String rules = "SELECT FROM pg_rewrite WHERE ev_class IN " + tree;
+        Connections.run(connection, "SET CONSTRAINTS ALL IMMEDIATE");
+        return Connections.any(connection, triggers + " UNION ALL " + rules);
+    }
+
     /** Returns whether rows may be deleted, so that others can no longer refer to them. */
     boolean removesRows() {
         return options.mode() == Mode.REPLACE

@@ -1,6 +1,7 @@
 package io.runink.connector.postgres.write;
 
 import io.runink.connector.postgres.server.Sql;
+import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Connections;
 import io.runink.relational.table.CheckedWrite;
 import io.runink.relational.table.ModeStatements;
@@ -28,18 +29,20 @@ record TableStatements(TargetTable table, TableShape shape) implements ModeState
     static CheckedWrite.Evidence growth(Connection connection, ModeStatements modes, long rows)
             throws SQLException {
         String routed =
-                """
-                SELECT (relhasrules OR relhastriggers) AND has_table_privilege(oid, 'SELECT')
-                FROM pg_class WHERE oid = %s::regclass AND EXISTS (%s)
-                """
-                        .formatted(Sql.text(modes.target()), withoutXmin(modes));
-        Optional<String> found = Connections.ask(connection, routed);
+                "SELECT relhasrules OR relhastriggers FROM pg_class WHERE oid = %s::regclass"
+                        .formatted(Sql.text(modes.target()));
+        Optional<String> found =
+                Connections.ask(connection, routed + " AND EXISTS (" + withoutXmin(modes) + ")");
         if (!found.equals(Optional.of("t"))) {
             return (_, counts) -> found.isEmpty() ? 0 : rows - counts.getFirst();
         }
         String size = modes.countCurrent();
-        long total = Connections.count(connection, size) + rows;
-        return (on, counts) -> counts.getFirst() == rows ? 0 : total - Connections.count(on, size);
+        // A user who may insert may be unable to read the view or a foreign partition.
+        Optional<String> before = Transactions.attempt(connection, _ -> true, size);
+        return (on, counts) ->
+                before.isEmpty() || counts.getFirst() == rows
+                        ? rows - counts.getFirst()
+                        : Long.parseLong(before.get()) + rows - Connections.count(on, size);
     }
 
     /** Appends the staged rows or, with a key, upserts them. */
