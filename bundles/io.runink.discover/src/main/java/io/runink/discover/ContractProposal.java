@@ -41,6 +41,7 @@ final class ContractProposal {
     private static final int NAME_MAX = 1_000;
 
     private final Dataset dataset;
+    private final String secret;
     private final Map<String, DeclaredColumn> declared = new HashMap<>();
     private final SourceFormats formats;
     private final String record;
@@ -57,8 +58,9 @@ final class ContractProposal {
     /** Whether a timestamp column needs the option {@code zone}. */
     private boolean local;
 
-    ContractProposal(Dataset dataset) {
+    ContractProposal(Dataset dataset, String secret) {
         this.dataset = dataset;
+        this.secret = secret;
         dataset.findings().declared().forEach(it -> declared.put(it.name(), it));
         this.formats = SourceFormats.of(dataset, inferred());
         this.record = JavaNames.type(dataset.name(), "Data");
@@ -263,8 +265,9 @@ final class ContractProposal {
                         && column.of(Form.BLANK) == 0
                         && !type.contains("@Missing");
         boolean empty = type.equals("byte[]") || dataset.options().containsKey("missing");
+        ProposedMask mask = ProposedMask.of(type, false, top && inPersonalColumn ? secret : "");
         if (all && dataset.whole() && top && column.rows() > 0 && !empty) {
-            marks.add("@Required");
+            marks.addAll(mask == ProposedMask.NULL ? List.of() : List.of("@Required"));
         } else if (!all || !dataset.whole()) {
             remarks.add(
                     count(column.present() - column.of(Form.BLANK))
@@ -275,7 +278,7 @@ final class ContractProposal {
         if (top) {
             key(column, type, marks);
             if (inPersonalColumn) {
-                marks.add("@Pii");
+                marks.add(mask.marks(secret));
                 personal.add(column.name());
             }
         }
@@ -304,7 +307,7 @@ final class ContractProposal {
     /** A mask covers a whole column, so a personal member at any depth makes it personal. */
     private static boolean personal(ColumnProfile column) {
         return PersonalColumnNames.contain(column.name())
-                || (column.present() > 0 && column.of(Form.EMAIL) * 2 > column.present())
+                || PersonalValues.in(column)
                 || column.members().stream().anyMatch(ContractProposal::personal);
     }
 

@@ -14,11 +14,21 @@ public final class DiscoveryComponent implements Discovery {
 
     @Override
     public Proposal propose(Dataset dataset) {
-        return new ContractProposal(dataset).propose();
+        return propose(dataset, Protection.MARKS);
+    }
+
+    @Override
+    public Proposal propose(Dataset dataset, Protection protection) {
+        return new ContractProposal(dataset, protection.secret()).propose();
     }
 
     @Override
     public Proposal propose(Schema schema) {
-        return new SchemaProposal(schema).propose();
+        return propose(schema, Protection.MARKS);
+    }
+
+    @Override
+    public Proposal propose(Schema schema, Protection protection) {
+        return new SchemaProposal(schema, protection).propose();
     }
 }

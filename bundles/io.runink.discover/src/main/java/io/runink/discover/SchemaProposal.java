@@ -4,6 +4,7 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.DataType.Kind;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Proposal;
+import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.discover.Discovery.Schema;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,13 +38,15 @@ final class SchemaProposal {
     private static final int COMMENT_WIDTH = 88;
 
     private final Schema schema;
+    private final Protection protection;
     private final List<DeclaredColumn> key;
     private final Set<String> names;
 
     /** The component names by native column name. */
     private final Map<String, String> components = new TreeMap<>();
 
-    SchemaProposal(Schema schema) {
+    SchemaProposal(Schema schema, Protection protection) {
+        this.protection = protection;
         this.schema = schema;
         this.names =
                 schema.columns().stream().map(DeclaredColumn::name).collect(Collectors.toSet());
@@ -106,6 +109,14 @@ final class SchemaProposal {
                                         + " without a precision and remains a string: if you know"
                                         + " the precision, declare @Decimal(precision = …, scale"
                                         + " = …) BigDecimal."));
+        schema.columns().stream()
+                .filter(it -> it.nativeType().matches("jsonb?\\[]"))
+                .forEach(it ->
+                        doubts.add(
+                                "Column '"
+                                        + it.name()
+                                        + "' becomes a JSON array, in which a JSON null and an SQL"
+                                        + " NULL are the same."));
         List<String> personal =
                 schema.columns().stream().filter(this::personal).map(DeclaredColumn::name).toList();
         return new Proposal(record, java, options, personal, doubts);
@@ -120,7 +131,10 @@ final class SchemaProposal {
 
     private boolean personal(DeclaredColumn column) {
         return column.type().kind() != Kind.BOOLEAN
-                && PersonalColumnNames.contain(schema.name(), column.name());
+                && (PersonalColumnNames.contain(schema.name(), column.name())
+                        || protection.samples().stream()
+                                .filter(it -> it.name().equals(column.name()))
+                                .anyMatch(PersonalValues::in));
     }
 
     /** Returns whether the column can contain an empty or blank string. */
@@ -149,27 +163,32 @@ final class SchemaProposal {
         if (!found) {
             marks.add("@Name(" + JavaNames.literal(column.name()) + ")");
         }
+        DataType element = column.type().element();
+        boolean array = element != null && column.nativeType().endsWith("[]");
+        String type =
+                element != null && array ? "List<" + type(element) + ">" : type(column.type());
+        String secret = personal(column) ? protection.secret() : "";
+        ProposedMask mask = ProposedMask.of(type, key.contains(column), secret);
         if ((column.required() || key.contains(column)) && blank(column)) {
             marks.add("@Required(blank = true)");
-        } else if (column.required() && !key.contains(column)) {
+        } else if (column.required() && !key.contains(column) && mask != ProposedMask.NULL) {
             marks.add("@Required");
         }
         if (key.equals(List.of(column))) {
             marks.add("@PrimaryKey");
-        } else if (column.unique()) {
+        } else if (column.unique() && mask != ProposedMask.YEAR) {
             marks.add("@Unique");
         }
         if (personal(column)) {
-            marks.add("@Pii");
+            marks.add(mask.marks(secret));
         }
-        if (!column.values().isEmpty()) {
+        // The target's column is created from these rules, which a pseudonym would violate.
+        if (mask == ProposedMask.NONE && !column.values().isEmpty()) {
             marks.add("@OneOf(" + list(column.values()) + ")");
-        } else if (column.length() > 0) {
+        } else if (mask == ProposedMask.NONE && column.length() > 0) {
             marks.add("@Length(max = " + column.length() + ")");
         }
-        DataType element = column.type().element();
-        boolean array = element != null && column.nativeType().endsWith("[]");
-        marks.add(element != null && array ? "List<" + type(element) + ">" : type(column.type()));
+        marks.add(type);
         return comment(column) + "        " + String.join(" ", marks) + " " + component;
     }
 

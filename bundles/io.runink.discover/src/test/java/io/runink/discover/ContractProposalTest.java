@@ -41,9 +41,8 @@ final class ContractProposalTest {
     }
 
     private static Proposal propose(ColumnProfile... columns) {
-        return new ContractProposal(
-                        new Dataset("my-sales 2026", Map.of(), ROWS, true, List.of(columns)))
-                .propose();
+        return new DiscoveryComponent()
+                .propose(new Dataset("my-sales 2026", Map.of(), ROWS, true, List.of(columns)));
     }
 
     @Test
@@ -148,7 +147,8 @@ final class ContractProposalTest {
                         .toList();
 
         Proposal proposal =
-                new ContractProposal(
+                new DiscoveryComponent()
+                        .propose(
                                 new Dataset(
                                         "d",
                                         Map.of(),
@@ -156,8 +156,7 @@ final class ContractProposalTest {
                                         true,
                                         columns,
                                         new Findings(declared, List.of(), List.of()),
-                                        List.of()))
-                        .propose();
+                                        List.of()));
 
         assertThat(proposal.java())
                 .contains(
@@ -204,10 +203,10 @@ final class ContractProposalTest {
         Findings findings = new Findings(declared, List.of(), List.of());
 
         Proposal proposal =
-                new ContractProposal(
+                new DiscoveryComponent()
+                        .propose(
                                 new Dataset(
-                                        "d", Map.of(), ROWS, true, columns, findings, List.of()))
-                        .propose();
+                                        "d", Map.of(), ROWS, true, columns, findings, List.of()));
 
         assertThat(proposal.java()).contains("String at,", "List<String> times)");
         assertThat(proposal.options()).isEmpty();
@@ -222,7 +221,7 @@ final class ContractProposalTest {
                         column("x", Map.of(Form.SCIENTIFIC, ROWS)));
 
         Proposal proposal =
-                new ContractProposal(new Dataset("d", Map.of(), ROWS, false, columns)).propose();
+                new DiscoveryComponent().propose(new Dataset("d", Map.of(), ROWS, false, columns));
 
         assertThat(proposal.java()).doesNotContain("@Unique", "@Required", "Double");
         assertThat(proposal.doubts()).singleElement().asString().contains("first 1,000 rows");

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.DataType.Kind;
+import io.runink.api.discover.ColumnProfile;
+import io.runink.api.discover.ColumnProfile.Frequent;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Proposal;
+import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.discover.Discovery.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SchemaProposalTest {
 
@@ -27,6 +34,59 @@ final class SchemaProposalTest {
     private static Proposal propose(DeclaredColumn... columns) {
         return new DiscoveryComponent()
                 .propose(new Schema("public.order lines", Map.of(), List.of(columns)));
+    }
+
+    private static ColumnProfile sample(String name, String... values) {
+        List<Frequent> frequent = Stream.of(values).map(it -> new Frequent(it, "text", 1)).toList();
+        int rows = values.length;
+        return new ColumnProfile(
+                name, rows, rows, rows, "", "", 0, 0, 0, new TreeMap<>(), frequent, List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "+41 44 668 18 00, true",
+        "(171) 555-2222, true",
+        "078-05-1120, true",
+        "CH93 0076 2011 6238 5295 7, true",
+        "CH94 0076 2011 6238 5295 7, false",
+        "4111 1111 1111 1111, true",
+        "2026-01-31, false",
+        "+1234.5678, false",
+        "4711000123, false",
+        "1.2.3.4, false"
+    })
+    void personalColumnsAreRecognizedByTheirValues(String value, boolean personal) {
+        Schema schema = new Schema("t", Map.of(), List.of(column("remark", TEXT)));
+        Protection samples = new Protection("", List.of(sample("remark", value)));
+
+        assertThat(new DiscoveryComponent().propose(schema, samples).personal())
+                .hasSize(personal ? 1 : 0);
+    }
+
+    @Test
+    void masksRetainKeysAndOmitTheRulesThatMaskedValuesViolate() {
+        DataType number = DataType.of(Kind.INT64);
+        List<DeclaredColumn> columns =
+                List.of(
+                        key("ssn", 1),
+                        new DeclaredColumn(
+                                "email", TEXT, "", false, false, 0, true, 20, List.of(), ""),
+                        new DeclaredColumn(
+                                "phone", number, "", false, true, 0, false, 0, List.of(), ""),
+                        column("birth_date", DataType.of(Kind.DATE)));
+
+        assertThat(
+                        new DiscoveryComponent()
+                                .propose(
+                                        new Schema("t", Map.of(), columns),
+                                        new Protection("k", List.of()))
+                                .java())
+                .contains(
+                        "  @PrimaryKey @Pii Long ssn,",
+                        "  @Unique @Pii @Mask(value = Masking.PSEUDONYM, key = \"k\") String email,",
+                        "  @Pii @Mask(Masking.NULL) Long phone,",
+                        "  @Pii @Mask(value = Masking.GENERALIZE, to = \"year\") LocalDate birthDate");
     }
 
     @Test
@@ -102,13 +162,13 @@ final class SchemaProposalTest {
                         column("password", TEXT),
                         column("email_verified", DataType.of(Kind.BOOLEAN)));
         assertThat(
-                        new SchemaProposal(new Schema("shop staff", Map.of(), columns))
-                                .propose()
+                        new DiscoveryComponent()
+                                .propose(new Schema("shop staff", Map.of(), columns))
                                 .personal())
                 .containsExactly("name", "address2", "password");
         assertThat(
-                        new SchemaProposal(new Schema("shop store", Map.of(), columns))
-                                .propose()
+                        new DiscoveryComponent()
+                                .propose(new Schema("shop store", Map.of(), columns))
                                 .personal())
                 .containsExactly("address2", "password");
     }
@@ -116,7 +176,10 @@ final class SchemaProposalTest {
     @Test
     void aReplicaKeepsExactNames() {
         List<DeclaredColumn> columns = List.of(column("userId", TEXT), column("user_id", TEXT));
-        assertThat(new SchemaProposal(new Schema("t", Map.of(), columns, true)).propose().java())
+        assertThat(
+                        new DiscoveryComponent()
+                                .propose(new Schema("t", Map.of(), columns, true))
+                                .java())
                 .contains(
                         "@Label(name = \"schema-owner\", value = \"source\")",
                         "@Name(\"userId\") String userId2,\n        String userId)");
@@ -140,7 +203,7 @@ final class SchemaProposalTest {
         assertThat(proposal.options()).containsEntry("zone", List.of("UTC"));
         assertThat(proposal.doubts()).singleElement().asString().contains("read as UTC");
         Schema said = new Schema("x", Map.of("zone", List.of("Europe/Zurich")), List.of(time));
-        assertThat(new SchemaProposal(said).propose().doubts()).isEmpty();
+        assertThat(new DiscoveryComponent().propose(said).doubts()).isEmpty();
     }
 
     @Test

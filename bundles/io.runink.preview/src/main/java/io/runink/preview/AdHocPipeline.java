@@ -15,6 +15,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
@@ -41,7 +42,7 @@ final class AdHocPipeline {
     /** A row limit that no dataset reaches. */
     static final long ALL_ROWS = 1_000_000_000_000L;
 
-    private static final String CONTRACT =
+    static final String CONTRACT =
             """
             import io.runink.api.*;
             @Contract(id = "looked", version = "1.0.0") record Looked(String row) {}

@@ -2,10 +2,14 @@ package io.runink.preview;
 
 import io.runink.api.access.Action;
 import io.runink.api.dag.DatasetUri;
+import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
+import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
+import io.runink.preview.scenario.PseudonymSecret;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.Services;
@@ -76,7 +80,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         ServiceContext context = local(caller);
         DatasetLocation location = generation.dataset();
         ResolvedDataset address = ExternalCatalog.address(context, location);
-        Inferred inferred = infer(context, location, address, CONTRACT_ROWS);
+        Inferred inferred = infer(context, location, address, CONTRACT_ROWS, "");
         PipelineFiles files =
                 new PipelineFiles(context, address, inferred.proposal(), generation.notation());
         files.writeContract();
@@ -99,7 +103,8 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                             ? AdHocPipeline.ALL_ROWS
                             : PIPELINE_ROWS;
             long rows = Objects.requireNonNullElse(generation.rows(), usual);
-            Inferred inferred = infer(context, location, address, rows);
+            String secret = generation.mask() ? PseudonymSecret.NAME : "";
+            Inferred inferred = infer(context, location, address, rows, secret);
             PipelineFiles files =
                     new PipelineFiles(context, address, inferred.proposal(), generation.notation());
             files.writeContract();
@@ -133,12 +138,14 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
             Path file = Files.copy(request.file().path(), scratch.path().resolve(sample.name()));
             var address = new ResolvedDataset.InFile(new DatasetUri(sample.scheme(), file));
-            Inferred inferred = infer(context, location, address, AdHocPipeline.ALL_ROWS);
+            Inferred inferred = infer(context, location, address, AdHocPipeline.ALL_ROWS, "");
             Discovery.Proposal proposal = inferred.proposal();
             String contract = Draft.contractFile(request.name());
             AtomicFile.write(scratch.path().resolve(contract), contract, proposal.java());
             List<String> personal =
-                    PipelineFiles.personal(context, proposal, contract, scratch.path());
+                    PipelineFiles.read(context, proposal, contract, scratch.path())
+                            .map(ScenarioTags::revealed)
+                            .orElse(List.of());
             String scenario = DraftScenario.text(request, sample.scheme(), proposal, personal);
             return new GeneratedDraft(
                     new Draft(herd, request.name(), scenario, proposal.java()),
@@ -163,7 +170,11 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
 
     /** Uses the declared schema if there is one. Files and topics have none. */
     private static Inferred infer(
-            ServiceContext context, DatasetLocation location, ResolvedDataset address, long rows) {
+            ServiceContext context,
+            DatasetLocation location,
+            ResolvedDataset address,
+            long rows,
+            String secret) {
         AdHocPipeline pipeline = new AdHocPipeline(context, location.herd());
         Discovery discovery = context.need(Discovery.class);
         List<DeclaredColumn> columns =
@@ -171,25 +182,31 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                         ? List.of()
                         : ExternalCatalog.columns(pipeline, address, location.options());
         if (!columns.isEmpty()) {
+            List<String> unread = new ArrayList<>();
+            List<ColumnProfile> samples =
+                    new TableSamples(pipeline, location.options())
+                            .of(List.of(address), false, unread::add)
+                            .getOrDefault(address, List.of());
             Discovery.Proposal proposal =
                     discovery.propose(
-                            new Discovery.Schema(address.name(), location.options(), columns));
-            return new Inferred(proposal, columns.size(), 0, 0);
+                            new Discovery.Schema(address.name(), location.options(), columns),
+                            new Protection(secret, samples));
+            return new Inferred(with(proposal, unread), columns.size(), 0, 0);
         }
         FormatDetector.Detected detected =
                 new FormatDetector(pipeline, address, rows, List.of()).detect(location.options());
         DatasetProfile profile = detected.profile();
         Discovery.Proposal inferred =
-                discovery.propose(detected.describe(address, profile.rows() < rows));
-        List<String> doubts = new ArrayList<>(inferred.doubts());
-        profile.warnings().stream().map(Problem::text).forEach(doubts::add);
-        Discovery.Proposal proposal =
-                new Discovery.Proposal(
-                        inferred.record(),
-                        inferred.java(),
-                        inferred.options(),
-                        inferred.personal(),
-                        doubts);
-        return new Inferred(proposal, 0, profile.rows(), profile.malformed());
+                discovery.propose(
+                        detected.describe(address, profile.rows() < rows),
+                        new Protection(secret, List.of()));
+        List<String> warnings = profile.warnings().stream().map(Problem::text).toList();
+        return new Inferred(with(inferred, warnings), 0, profile.rows(), profile.malformed());
+    }
+
+    private static Discovery.Proposal with(Discovery.Proposal it, List<String> more) {
+        List<String> doubts = new ArrayList<>(it.doubts());
+        doubts.addAll(more);
+        return new Discovery.Proposal(it.record(), it.java(), it.options(), it.personal(), doubts);
     }
 }

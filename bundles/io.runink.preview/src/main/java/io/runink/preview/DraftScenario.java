@@ -1,6 +1,7 @@
 package io.runink.preview;
 
 import io.runink.api.discover.Discovery;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.ServiceError;
 import io.runink.service.workspace.DraftGenerator.DraftGeneration;
 import io.runink.service.workspace.DraftService.Draft;

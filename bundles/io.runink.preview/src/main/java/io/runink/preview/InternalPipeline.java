@@ -10,6 +10,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.DagStore;
 import java.io.IOException;
 import java.nio.file.Files;

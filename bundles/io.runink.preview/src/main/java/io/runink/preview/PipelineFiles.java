@@ -1,13 +1,15 @@
 package io.runink.preview;
 
 import io.runink.api.contract.AnnotationTerms;
+import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.ContractFormats.Notation;
 import io.runink.api.contract.ContractReader;
-import io.runink.api.contract.Field;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Outcome;
 import io.runink.api.plugin.Plugins;
+import io.runink.preview.scenario.PseudonymSecret;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
@@ -20,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,7 @@ final class PipelineFiles {
     private final Notation notation;
     private final List<String> created = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
-    private final List<String> differences = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
 
     /**
      * Prepares the files. An existing contract keeps its notation, so that it is not declared
@@ -96,6 +99,12 @@ final class PipelineFiles {
                                 .descriptor(address.scheme(), "sink")
                                 .isPresent();
         String scheme = written ? address.scheme() : "json";
+        Optional<Contract> read = read(context, proposal, contract(), context.workspace().root());
+        List<String> masked = read.map(ScenarioTags::masked).orElse(List.of());
+        List<String> personal = read.map(ScenarioTags::revealed).orElse(List.of());
+        Map<String, List<String>> options =
+                personal.isEmpty() ? Map.of() : Map.of("reveal", personal);
+        PseudonymSecret.provide(context, herd, read.stream().toList()).ifPresent(notices::add);
         write(
                 scenario(),
                 (herd.isEmpty() ? "" : "@herd(" + ScenarioTags.quoted(herd) + ")\n")
@@ -106,38 +115,27 @@ final class PipelineFiles {
                         + proposal.record()
                         + "\n  "
                         + sourceTag()
+                        + (masked.isEmpty() ? "" : "\n  " + ScenarioTags.mask(masked, ""))
                         + "\n  "
                         + ScenarioTags.dataset(
-                                "sink", scheme + "://out/" + base() + "." + scheme, revealed())
+                                "sink", scheme + "://out/" + base() + "." + scheme, options)
                         + "\n  "
                         + ScenarioTags.dataset(
                                 "dlq", "json://out/" + base() + "-refused.json", Map.of())
                         + "\n");
     }
 
-    /**
-     * Returns the {@code reveal} option: the pipeline copies personal columns unmasked, and must
-     * declare that.
-     */
-    private Map<String, List<String>> revealed() {
-        List<String> personal = personal(context, proposal, contract(), context.workspace().root());
-        return personal.isEmpty() ? Map.of() : Map.of("reveal", personal);
-    }
-
-    /** Returns the personal columns that have no mask, by their names in a contract file. */
-    static List<String> personal(
+    /** Returns a proposal's contract as a file declares it; empty if nothing in it is personal. */
+    static Optional<Contract> read(
             ServiceContext context, Discovery.Proposal proposal, String contract, Path workspace) {
         if (proposal.personal().isEmpty()
                 || !(context.need(ContractReader.class).read(List.of(contract), workspace)
                         instanceof Outcome.Done<ContractFile> file)) {
-            return List.of();
+            return Optional.empty();
         }
         return file.value().contracts().stream()
                 .filter(it -> it.name().equals(proposal.record()))
-                .flatMap(it -> it.fields().stream())
-                .filter(it -> it.pii() && it.masking() == null)
-                .map(Field::name)
-                .toList();
+                .findFirst();
     }
 
     private void write(String name, String draft) {
@@ -147,7 +145,7 @@ final class PipelineFiles {
             String shown = context.workspace().shown(file);
             kept.add(shown);
             if (!contains(file, text)) {
-                differences.add(
+                notices.add(
                         "The existing "
                                 + shown
                                 + " differs from this proposal, and a run uses the existing file."
@@ -192,7 +190,7 @@ final class PipelineFiles {
         AnnotationTerms terms = AnnotationTerms.of(List.of(contract()));
         List<String> doubts = new ArrayList<>(proposal.doubts());
         doubts.replaceAll(terms::translate);
-        doubts.addAll(differences);
+        doubts.addAll(notices);
         return new GeneratedFiles(created, kept, proposal.options(), proposal.personal(), doubts);
     }
 

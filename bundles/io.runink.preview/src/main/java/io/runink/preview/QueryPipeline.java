@@ -4,6 +4,7 @@ import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Problem;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.DatasetPreview.SqlQuery;

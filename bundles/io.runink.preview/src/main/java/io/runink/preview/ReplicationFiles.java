@@ -4,9 +4,13 @@ import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFormats.Notation;
 import io.runink.api.contract.ContractReader;
-import io.runink.api.contract.Field;
+import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
+import io.runink.api.discover.Discovery.Protection;
+import io.runink.api.herd.Herd;
+import io.runink.preview.scenario.PseudonymSecret;
+import io.runink.preview.scenario.ScenarioTags;
 import io.runink.preview.table.TableSelection;
 import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
@@ -27,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -114,25 +119,49 @@ final class ReplicationFiles {
                         it -> doubts.add(it.get(Catalogue.NAME) + ": " + it.get(Catalogue.HIDDEN)));
         Map<String, List<DeclaredColumn>> described =
                 ExternalCatalog.describe(pipeline, database, options, names);
+        Function<String, ResolvedDataset> located =
+                it -> ResolvedDataset.of(source.base() + "/" + it, options, context);
+        Map<ResolvedDataset, List<ColumnProfile>> samples =
+                new TableSamples(pipeline, options)
+                        .of(
+                                names.stream().map(located).toList(),
+                                source.supports("group"),
+                                doubts::add);
         Map<String, Table> tables = new LinkedHashMap<>();
         for (ExternalDataset dataset : selection.tables()) {
+            ResolvedDataset address = located.apply(dataset.name());
             List<DeclaredColumn> columns = described.getOrDefault(dataset.name(), List.of());
             if (columns.isEmpty()) {
                 // The connector describes one table at a time.
-                String uri = source.base() + "/" + dataset.name();
-                columns =
-                        ExternalCatalog.columns(
-                                pipeline, ResolvedDataset.of(uri, options, context), options);
+                columns = ExternalCatalog.columns(pipeline, address, options);
             }
-            Table table = propose(dataset, TableSelection.keyed(dataset, columns), tables.keySet());
+            tagOptions.requireDistinct(dataset.name(), columns);
+            Protection protection =
+                    new Protection(secret(), samples.getOrDefault(address, List.of()));
+            Table table =
+                    propose(
+                            dataset,
+                            TableSelection.keyed(dataset, columns),
+                            protection,
+                            tables.keySet());
             tables.put(table.proposal().record().toLowerCase(Locale.ROOT), table);
         }
         return write(List.copyOf(tables.values()), selection.skipped());
     }
 
+    /** Unless the request chooses, personal columns are masked in a herd that requires it. */
+    private String secret() {
+        Herd herd = context.barn().image().herds().get(context.herd(request.source().herd()));
+        boolean required = herd != null && herd.masksPersonalData();
+        return Objects.requireNonNullElse(request.mask(), required) ? PseudonymSecret.NAME : "";
+    }
+
     /** Contract IDs are shared by the herd, so they start with the replication's name. */
     private Table propose(
-            ExternalDataset dataset, List<DeclaredColumn> columns, Set<String> taken) {
+            ExternalDataset dataset,
+            List<DeclaredColumn> columns,
+            Protection protection,
+            Set<String> taken) {
         for (int number = 1; ; number++) {
             // The number comes early, because long names are truncated.
             String words = name + (number > 1 ? " " + number : "") + " " + shortName(dataset);
@@ -140,7 +169,8 @@ final class ReplicationFiles {
                     context.need(Discovery.class)
                             .propose(
                                     new Discovery.Schema(
-                                            words, request.source().options(), columns, true));
+                                            words, request.source().options(), columns, true),
+                                    protection);
             if (!taken.contains(proposal.record().toLowerCase(Locale.ROOT))) {
                 return new Table(dataset, columns, proposal);
             }
@@ -199,6 +229,7 @@ final class ReplicationFiles {
                     .forEach(it -> doubts.add(its + ": " + it));
         }
         write(file, text);
+        PseudonymSecret.provide(context, request.source().herd(), contracts).ifPresent(doubts::add);
         String scenario = writeScenario(file, tags.toString());
         return new GeneratedReplication(replicated, skipped, created, kept, doubts, scenario);
     }
@@ -293,11 +324,7 @@ final class ReplicationFiles {
                         ? TableSelection.cursor(table.dataset(), table.columns())
                         : "";
         String mode = !keyed ? "replace" : request.history() ? "history" : "merge";
-        List<String> personal =
-                contract.fields().stream()
-                        .filter(it -> it.pii() && it.masking() == null)
-                        .map(Field::name)
-                        .toList();
+        List<String> personal = ScenarioTags.revealed(contract);
         Map<String, List<String>> read = tagOptions.sourceOptions(since);
         if (tags.isEmpty()) {
             read.putAll(tagOptions.selection());
@@ -306,17 +333,11 @@ final class ReplicationFiles {
         String from = source.base() + "/" + table.dataset().name();
         tags.append("  ").append(ScenarioTags.dataset("source", from, read)).append('\n');
         String input = node;
-        // Without a column list, the step would also redact the revealed columns.
-        List<String> masked =
-                contract.fields().stream()
-                        .filter(it -> it.masking() != null)
-                        .map(it -> ScenarioTags.quoted(it.name()))
-                        .toList();
+        List<String> masked = ScenarioTags.masked(contract);
         if (!masked.isEmpty()) {
             input = free(node + "-masked", "-", nodes::add);
-            tags.append(
-                    "  @step(\"mask\", %s, from=\"%s\", name=\"%s\")\n"
-                            .formatted(masked, node, input));
+            String arguments = ", from=\"%s\", name=\"%s\"".formatted(node, input);
+            tags.append("  ").append(ScenarioTags.mask(masked, arguments)).append('\n');
         }
         Map<String, List<String>> written = tagOptions.sinkOptions();
         tagOptions.types(table.columns(), contract).forEach(written::putIfAbsent);
@@ -332,7 +353,14 @@ final class ReplicationFiles {
         }
         tags.append("  ").append(ScenarioTags.dataset("sink", uri, written)).append('\n');
         return new ReplicatedTable(
-                table.dataset().name(), uri, contract.id(), mode, contract.key(), since, personal);
+                table.dataset().name(),
+                uri,
+                contract.id(),
+                mode,
+                contract.key(),
+                since,
+                personal,
+                masked);
     }
 
     private void write(String file, String draft) {

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.table.PostgresTypes;
+import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.PipelineGenerator.Replication;
 import io.runink.spi.connector.ColumnNames;
@@ -109,5 +110,19 @@ record ReplicationTagOptions(
                 of.uri().scheme(),
                 options,
                 (_, file) -> FileOptions.inScenario(context.workspace(), file));
+    }
+
+    /** Fails if the target cannot tell two columns apart, as MySQL ignores the case of names. */
+    void requireDistinct(String table, List<DeclaredColumn> columns) {
+        Map<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (DeclaredColumn column : target.hasSchemas() ? List.<DeclaredColumn>of() : columns) {
+            String other = names.put(column.name(), column.name());
+            if (other != null) {
+                throw ServiceError.WRONG_USAGE.exception(
+                        "the target treats the columns '%s' and '%s' of '%s' as the same"
+                                .formatted(other, column.name(), table),
+                        "omit the table with --exclude, or replicate a view that renames one");
+            }
+        }
     }
 }

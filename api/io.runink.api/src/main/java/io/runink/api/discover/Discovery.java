@@ -107,6 +107,41 @@ public interface Discovery {
         }
     }
 
+    /**
+     * How a proposal treats personal data.
+     *
+     * @param secret the secret for pseudonyms; empty to mark personal columns without masking them
+     * @param samples the profiles of some values of a declared schema's columns
+     */
+    record Protection(String secret, List<ColumnProfile> samples) {
+
+        /** Marks the columns whose names suggest personal data. */
+        public static final Protection MARKS = new Protection("", List.of());
+
+        public Protection {
+            Objects.requireNonNull(secret, "secret is null");
+            samples = List.copyOf(samples);
+        }
+    }
+
+    /** Like {@link #propose(Dataset)}. A service that cannot mask columns fails if it should. */
+    default Proposal propose(Dataset dataset, Protection protection) {
+        requireNoMasks(protection);
+        return propose(dataset);
+    }
+
+    /** Like {@link #propose(Schema)}. A service that cannot mask columns fails if it should. */
+    default Proposal propose(Schema schema, Protection protection) {
+        requireNoMasks(protection);
+        return propose(schema);
+    }
+
+    private static void requireNoMasks(Protection protection) {
+        if (!protection.secret().isEmpty()) {
+            throw new UnsupportedOperationException("this service proposes no masks");
+        }
+    }
+
     /** Proposes a contract that all values of a dataset satisfy. */
     Proposal propose(Dataset dataset);
 

@@ -26,11 +26,13 @@ public interface PipelineGenerator {
      *
      * @param rows the number to infer types from; null for all rows of local files, else 1,000,000
      * @param notation null for the workspace's default
+     * @param mask whether to mask the personal columns
      */
     record Generation(
             List<DatasetLocation> datasets,
             @Nullable Long rows,
-            ContractFormats.@Nullable Notation notation) {}
+            ContractFormats.@Nullable Notation notation,
+            boolean mask) {}
 
     /** A dataset, and the notation of its contract; null for the workspace's default. */
     record ContractGeneration(
@@ -92,6 +94,7 @@ public interface PipelineGenerator {
      * @param history whether tables keep earlier versions of their rows
      * @param incremental whether tables with a change time are read incrementally
      * @param notation null for the workspace's default
+     * @param mask whether to mask the personal columns; null to do so if the herd requires masking
      */
     record Replication(
             DatasetLocation source,
@@ -101,7 +104,8 @@ public interface PipelineGenerator {
             String name,
             boolean history,
             boolean incremental,
-            ContractFormats.@Nullable Notation notation) {}
+            ContractFormats.@Nullable Notation notation,
+            @Nullable Boolean mask) {}
 
     /**
      * How one table is replicated.
@@ -112,6 +116,7 @@ public interface PipelineGenerator {
      * @param key empty if it has none
      * @param since the cursor column; empty if every run reads all rows
      * @param personal the columns that are marked as personal and copied unmasked
+     * @param masked the columns that are masked
      */
     record ReplicatedTable(
             String name,
@@ -120,7 +125,8 @@ public interface PipelineGenerator {
             String mode,
             List<String> key,
             String since,
-            List<String> personal) {}
+            List<String> personal,
+            List<String> masked) {}
 
     /**
      * The files that replicate a database.

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  runi new data/sales.csv",
+            "  runi new data/customers.csv --mask",
             "  runi new data/sales.csv --contract-format odcs",
             "  runi new data/2026-*.csv.gz data/stores.json",
             "  runi new postgres://db.example.org/shop/orders --user reader --secret shop",
@@ -72,6 +73,14 @@ public final class NewCommand implements Callable<Integer> {
             description = "Contract format: java or odcs (default: the workspace's, else java).")
     ContractFormats.@Nullable Notation notation;
 
+    @Option(
+            names = "--mask",
+            negatable = true,
+            description =
+                    "Mask the personal columns (default: only in a replication, if the herd"
+                            + " requires masking).")
+    @Nullable Boolean mask;
+
     private final Session session;
     private final CommandRunner commands;
 
@@ -101,12 +110,16 @@ public final class NewCommand implements Callable<Integer> {
             DatasetLocation database = source.locate(files.getFirst());
             GeneratedReplication generated =
                     generator.replication(
-                            session.caller(), replication.request(database, notation));
+                            session.caller(), replication.request(database, notation, mask));
             session.console().answer(generated, () -> print(generated));
             return 0;
         }
         Generation request =
-                new Generation(files.stream().map(source::locate).toList(), rows, notation);
+                new Generation(
+                        files.stream().map(source::locate).toList(),
+                        rows,
+                        notation,
+                        Boolean.TRUE.equals(mask));
         GeneratedPipelines generated = generator.pipelines(session.caller(), request);
         session.console().answer(generated, () -> generated.pipelines().forEach(this::print));
         return 0;
@@ -150,11 +163,12 @@ public final class NewCommand implements Callable<Integer> {
 
     private void print(GeneratedReplication generated) {
         Console console = session.console();
-        Table table = new Table("TABLE", "CONTRACT", "MODE", "KEY", "SINCE", "PERSONAL");
+        Table table = new Table("TABLE", "CONTRACT", "MODE", "KEY", "SINCE", "MASKED", "PERSONAL");
         for (PipelineGenerator.ReplicatedTable it : generated.tables()) {
             String key = String.join(", ", it.key());
             String personal = String.join(", ", it.personal());
-            table.row(it.name(), it.contract(), it.mode(), key, it.since(), personal);
+            String masked = String.join(", ", it.masked());
+            table.row(it.name(), it.contract(), it.mode(), key, it.since(), masked, personal);
         }
         table.print(console.out(), "");
         List<String> notes = new ArrayList<>(generated.doubts());

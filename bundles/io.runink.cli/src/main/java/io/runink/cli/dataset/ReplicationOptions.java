@@ -51,10 +51,12 @@ final class ReplicationOptions {
                 || options.size() + tables.size() + excluded.size() > 0;
     }
 
-    Replication request(DatasetLocation source, @Nullable Notation notation) {
+    Replication request(
+            DatasetLocation source, @Nullable Notation notation, @Nullable Boolean mask) {
         Map<String, List<String>> values = new TreeMap<>();
         options.forEach((key, value) -> values.put(key, List.of(value.split(",", -1))));
         DatasetLocation to = new DatasetLocation(source.herd(), target, values);
-        return new Replication(source, to, tables, excluded, name, history, incremental, notation);
+        return new Replication(
+                source, to, tables, excluded, name, history, incremental, notation, mask);
     }
 }

@@ -1,5 +1,7 @@
-package io.runink.preview;
+package io.runink.preview.scenario;
 
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.scenario.ScenarioStyle;
 import io.runink.service.context.ServiceContext;
 import java.util.List;
@@ -8,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Formats the tags of a scenario. */
-final class ScenarioTags {
+public final class ScenarioTags {
 
     private ScenarioTags() {}
 
     /** Returns a string literal. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -34,7 +36,7 @@ final class ScenarioTags {
     }
 
     /** Returns the tag of a source, step or sink. */
-    static String dataset(String tag, String uri, Map<String, List<String>> arguments) {
+    public static String dataset(String tag, String uri, Map<String, List<String>> arguments) {
         StringBuilder text = new StringBuilder("@").append(tag).append('(').append(quoted(uri));
         new TreeMap<>(arguments)
                 .forEach((key, values) ->
@@ -53,9 +55,31 @@ final class ScenarioTags {
     }
 
     /** Formats a scenario file as {@code runi check} requires. Other files are left unchanged. */
-    static String formatted(ServiceContext context, String file, String text) {
+    public static String formatted(ServiceContext context, String file, String text) {
         return file.endsWith(".dsl")
                 ? context.need(ScenarioStyle.class).format(file, text).orThrow()
                 : text;
+    }
+
+    /** Returns the columns that a contract masks. */
+    public static List<String> masked(Contract contract) {
+        return contract.fields().stream()
+                .filter(it -> it.masking() != null)
+                .map(Field::name)
+                .toList();
+    }
+
+    /** Returns the personal columns without a mask, which a sink must list in {@code reveal}. */
+    public static List<String> revealed(Contract contract) {
+        return contract.fields().stream()
+                .filter(it -> it.pii() && it.masking() == null)
+                .map(Field::name)
+                .toList();
+    }
+
+    /** Renders a mask step. Without the list, it would also redact the revealed columns. */
+    public static String mask(List<String> columns, String arguments) {
+        return "@step(\"mask\", %s%s)"
+                .formatted(columns.stream().map(ScenarioTags::quoted).toList(), arguments);
     }
 }

@@ -1,0 +1,5 @@
+/** The parts of generated scenarios. */
+@NullMarked
+package io.runink.preview.scenario;
+
+import org.jspecify.annotations.NullMarked;
