@@ -3972,6 +3972,7 @@ export interface components {
             columns: components["schemas"]["PersonalDataColumn"][];
             evidence: components["schemas"]["EvidenceEnvelope"];
             missing: string[];
+            possible: components["schemas"]["PossibleExposure"][];
             unmarked: string[];
         };
         Pipeline: {
@@ -4085,6 +4086,13 @@ export interface components {
             policy: components["schemas"]["Policy"];
             /** Format: int32 */
             version: number;
+        };
+        PossibleExposure: {
+            columns: string[];
+            dataset: string;
+            herd: string;
+            origin: string;
+            pipeline: string;
         };
         /** @enum {string} */
         PriorityName: "urgent" | "live" | "backfill";
@@ -4577,6 +4585,8 @@ export interface components {
         RunReportChanges: {
             /** Format: int64 */
             deleted: number;
+            /** Format: int64 */
+            differing?: number;
             /** Format: int64 */
             inserted: number;
             /** Format: int64 */
@@ -5593,6 +5603,7 @@ export interface operations {
                     request?: boolean;
                     herd?: string;
                     column?: string;
+                    subjects?: string;
                     person: string;
                 };
             };
@@ -5723,6 +5734,7 @@ export interface operations {
                 "application/json": {
                     herd?: string;
                     column?: string;
+                    subjects?: string;
                     person: string;
                 };
             };

@@ -60,6 +60,15 @@ function AllData() {
           )}</Read>
         </Section>
       </div>
+      {personal.data && personal.data.possible.length > 0 && (
+        <div class="block">
+          <Section title="Possible copies by functions and programs">
+            <Table head={<tr><th class="grow">Dataset</th><th>Columns</th><th>May contain</th><th class="wide">Pipeline</th></tr>}>
+              <Rows items={personal.data.possible} columns={4} row={(it, i) => <tr key={i}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.columns.join(", "))}</td><td class="code">{plain(it.origin)}</td><td class="wide">{plain(it.pipeline)}</td></tr>} />
+            </Table>
+          </Section>
+        </div>
+      )}
       <div class="block">
         <Section title="Retention" aside={<Evidence of={retention.data} name="retention" />}>
           <Read answer={retention}>{({ datasets }) => datasets.length === 0 ? <None>No contract specifies a retention period.</None> : (

@@ -27,18 +27,20 @@ const LINES = 8;
 export function Person() {
   const [key, setKey] = useState("");
   const [column, setColumn] = useState("");
+  const [subjects, setSubjects] = useState("");
   const [verb, setVerb] = useState<Verb>("find");
   const asked = useAsked<Found>(true);
   const { data } = asked;
   const no = forbidden("Find", "run.start");
   const of = herd();
+  const kinds = subjects.trim();
   const ask = (next: Verb) => {
     if (no || asked.working || key.trim() === "") return;
     setVerb(next);
-    void asked.ask(`compliance/${next === "find" ? "find" : "erase"}`, { person: key.trim(), ...(column ? { column } : {}), ...(of ? { herd: of } : {}), ...(next === "certify" || next === "request" ? { [next]: true } : {}) });
+    void asked.ask(`compliance/${next === "find" ? "find" : "erase"}`, { person: key.trim(), ...(column ? { column } : {}), ...(kinds ? { subjects: kinds } : {}), ...(of ? { herd: of } : {}), ...(next === "certify" || next === "request" ? { [next]: true } : {}) });
   };
   const all = data?.places.reduce((sum, it) => sum + it.rows, 0) ?? 0;
-  const words = ["runi", "compliance", verb === "find" ? "find" : "erase", ...(verb === "certify" || verb === "request" ? [`--${verb}`] : []), ...(column ? ["--column", column] : []), ...(of ? ["--herd", of] : []), "-"];
+  const words = ["runi", "compliance", verb === "find" ? "find" : "erase", ...(verb === "certify" || verb === "request" ? [`--${verb}`] : []), ...(column ? ["--column", column] : []), ...(kinds ? ["--subjects", kinds] : []), ...(of ? ["--herd", of] : []), "-"];
   const button = (next: Verb, does: string, main = false) => (
     <button type={main ? "submit" : "button"} class={main && !data ? "main" : ""} aria-disabled={no ? "true" : undefined} title={no ?? undefined} aria-busy={asked.working && verb === next} onClick={main ? undefined : () => ask(next)}>{asked.working && verb === next ? "Searching…" : does}</button>
   );
@@ -55,6 +57,10 @@ export function Person() {
         }} /></label>
         <label>Column<input value={column} placeholder="the subject key" spellcheck={false} autocomplete="off" onInput={(it) => {
           setColumn(it.currentTarget.value.trim());
+          asked.forget();
+        }} /></label>
+        <label>Subjects<input value={subjects} placeholder="all kinds" spellcheck={false} autocomplete="off" onInput={(it) => {
+          setSubjects(it.currentTarget.value);
           asked.forget();
         }} /></label>
         {button("find", "Find", true)}

@@ -3,13 +3,12 @@ package io.runink.audit;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
-import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnOrigin;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,57 +42,20 @@ final class PrivacyCheck {
     private final Dag dag;
     private final Map<String, Location> places;
 
-    /** For each node, the columns masked on every path to it and those personal on any path. */
-    private final Map<String, Set<String>> masked = new HashMap<>();
-
-    private final Map<String, Set<String>> personal = new HashMap<>();
+    private final ColumnLabels labels;
 
     private PrivacyCheck(Dag dag, Map<String, Location> places) {
         this.dag = dag;
         this.places = places;
+        this.labels = ColumnLabels.of(dag);
     }
 
     static List<Problem> findings(Dag dag, Map<String, Location> places) {
         PrivacyCheck privacy = new PrivacyCheck(dag, places);
-        for (Node node : dag.nodes()) {
-            privacy.follow(node);
-        }
         List<Problem> problems = new ArrayList<>();
         privacy.unmarked(problems);
         privacy.atSinks(problems);
         return problems;
-    }
-
-    private void follow(Node node) {
-        Set<String> hidden = new HashSet<>();
-        Set<String> marked = new HashSet<>();
-        boolean first = true;
-        for (Edge edge : dag.edges()) {
-            if (!edge.to().equals(node.name()) || edge.kind() == Edge.Kind.REJECTIONS) {
-                continue;
-            }
-            Set<String> before = masked.getOrDefault(edge.from(), Set.of());
-            if (first) {
-                hidden.addAll(before);
-            } else {
-                hidden.retainAll(before);
-            }
-            first = false;
-            marked.addAll(personal.getOrDefault(edge.from(), Set.of()));
-        }
-        if (node instanceof Node.Step step && step.work() instanceof Node.Work.Mask mask) {
-            hidden.addAll(mask.columns());
-        }
-        String contract = contractOf(node);
-        if (!contract.isEmpty()) {
-            for (Field field : dag.contract(contract).fields()) {
-                if (field.sensitive()) {
-                    marked.add(field.name());
-                }
-            }
-        }
-        masked.put(node.name(), hidden);
-        personal.put(node.name(), marked);
     }
 
     private static String contractOf(Node node) {
@@ -131,19 +93,18 @@ final class PrivacyCheck {
     private boolean inClear(Contract contract, Field field) {
         return dag.nodes().stream()
                 .filter(node -> contractOf(node).equals(contract.name()))
-                .anyMatch(
-                        node -> !masked.getOrDefault(node.name(), Set.of()).contains(field.name()));
+                .map(node -> labels.origins(node, field.name()))
+                .anyMatch(it ->
+                        it.stream().anyMatch(ColumnOrigin::unmasked)
+                                || it.stream().allMatch(origin -> origin.masks().isEmpty()));
     }
 
     private void atSinks(List<Problem> problems) {
         for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
             Contract contract = dag.contract(sink.contract());
+            List<Field> marked = labels.marked(sink.name(), contract).fields();
             for (Field field : contract.fields()) {
-                boolean clear =
-                        personal.getOrDefault(sink.name(), Set.of()).contains(field.name())
-                                && !masked.getOrDefault(sink.name(), Set.of())
-                                        .contains(field.name());
-                if (clear && !field.sensitive()) {
+                if (!marked.contains(field)) {
                     problems.add(
                             AuditError.PERSONAL_AT_SINK.at(
                                     place(contract, field),

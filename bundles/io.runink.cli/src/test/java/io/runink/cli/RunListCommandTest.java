@@ -27,7 +27,7 @@ final class RunListCommandTest {
     void anInternalRun() throws IOException {
         bench = new CliFixture(root);
         SortedMap<String, String> none = new TreeMap<>();
-        String workspace = "/tmp/" + RunPurpose.SCRATCH;
+        String workspace = "/tmp/" + RunPurpose.SCRATCH + "17";
         bench.runs.records.add(
                 new RunRecord(
                         "20260102-i",

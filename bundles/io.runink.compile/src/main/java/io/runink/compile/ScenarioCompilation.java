@@ -30,6 +30,7 @@ import io.runink.compile.lowering.DatasetBinder;
 import io.runink.compile.lowering.IncrementalSinkCheck;
 import io.runink.compile.lowering.LoweredNode;
 import io.runink.compile.lowering.Lowering;
+import io.runink.compile.lowering.PartitionNameCheck;
 import io.runink.compile.lowering.TableSinkCheck;
 import io.runink.compile.masking.LabelFlow;
 import io.runink.compile.masking.MaskPlan;
@@ -205,6 +206,7 @@ final class ScenarioCompilation {
         Optional<Tag> dlq = scenario.tags("dlq").findFirst();
         new IncrementalSinkCheck(plugins, problems).check(nodes, dlq);
         TableSinkCheck.check(nodes, contracts, problems);
+        PartitionNameCheck.check(nodes, contracts, plugins, problems);
         return Optional.of(
                 new Result(
                         scenario,

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An erasure on node n1, whose replica and link to n2 are this class. */
 final class ClusterErasureTest implements HomeReplica, NodeLink {
 
-    private static final PersonQuery GUEST = new PersonQuery("G1", "", "");
+    private static final PersonQuery GUEST = new PersonQuery("G1", "", "", "");
     private static final String LOCK = "erasure/lock";
 
     private final ComplianceFixture bench;

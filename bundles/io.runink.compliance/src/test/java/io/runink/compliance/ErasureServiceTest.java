@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ErasureServiceTest {
 
-    private static final PersonQuery GUEST = new PersonQuery("G1", "", "");
+    private static final PersonQuery GUEST = new PersonQuery("G1", "", "", "");
     private static final ErasureQuery CERTIFY = new ErasureQuery(GUEST, true, false);
 
     @TempDir Path root;
@@ -172,7 +172,7 @@ final class ErasureServiceTest {
 
     @Test
     void anEmptyKeyIsRejected() {
-        PersonQuery empty = new PersonQuery(" \n", "", "");
+        PersonQuery empty = new PersonQuery(" \n", "", "", "");
 
         assertThatThrownBy(() -> service.find(owner, empty))
                 .hasMessageStartingWith(ServiceError.WRONG_USAGE.code());

@@ -1,10 +1,11 @@
 package io.runink.lineage;
 
-import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLink;
 import io.runink.api.plugin.StepDescriptor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Computes the column lineage of a DAG. Pure. */
+/** Describes the {@link ColumnFlow} of a DAG for lineage events. Pure. */
 final class ColumnGraph {
 
     /**
@@ -53,7 +54,7 @@ final class ColumnGraph {
     /** The origins by node and column, which are computed once for all sinks. */
     private final Map<String, Map<String, List<Origin>>> byNode = new LinkedHashMap<>();
 
-    private final Function<String, Optional<StepDescriptor>> steps;
+    private final ColumnFlow flow;
 
     /**
      * Creates the graph for a DAG.
@@ -62,57 +63,40 @@ final class ColumnGraph {
      */
     ColumnGraph(Dag dag, Function<String, Optional<StepDescriptor>> steps) {
         this.dag = dag;
-        this.steps = steps;
+        this.flow = ColumnFlow.of(dag, steps);
     }
 
     /** Returns the column edges of one step. */
-    List<Link> links(Node.Step step) {
-        List<String> input = columns(step.input());
-        List<String> output = columns(step.output());
-        return switch (step.work()) {
-            case Node.Work.Decode(String column) ->
-                    output.stream()
-                            .map(to -> new Link(to, column, false, false, "read from its JSON"))
-                            .toList();
-            case Node.Work.Mask(List<String> columns) ->
-                    output.stream()
-                            .map(to ->
-                                    columns.contains(to)
-                                            ? new Link(to, to, false, true, "masked")
-                                            : passed(to))
-                            .toList();
-            case Node.Work.Validate() -> output.stream().map(ColumnGraph::passed).toList();
-            // User code is opaque, so each output column may depend on every input column.
-            case Node.Work.Call call ->
-                    output.stream()
-                            .flatMap(to ->
-                                    input.stream()
-                                            .map(from ->
-                                                    new Link(
-                                                            to,
-                                                            from,
-                                                            false,
-                                                            false,
-                                                            "by " + call.method())))
-                            .toList();
-            case Node.Work.Plug plug ->
-                    new PluginStepColumns(
-                                    plug,
-                                    steps.apply(plug.step()),
-                                    inputs(step),
-                                    dag.contract(step.output()))
-                            .links();
-        };
+    synchronized List<Link> links(Node.Step step) {
+        List<Link> links = new ArrayList<>();
+        for (String to : columns(step.output())) {
+            for (ColumnLink it : flow.links(step, to)) {
+                // Lineage shows where values are taken from, and an equal key supplies none.
+                if (it.kind() != ColumnLink.Kind.EQUATED) {
+                    links.add(
+                            new Link(
+                                    to,
+                                    it.from(),
+                                    it.input(),
+                                    it.kind() == ColumnLink.Kind.IDENTITY,
+                                    it.kind() == ColumnLink.Kind.MASKED,
+                                    describe(step, it)));
+                }
+            }
+        }
+        return links;
     }
 
-    private List<Contract> inputs(Node.Step step) {
-        List<Contract> inputs =
-                dag.edges().stream()
-                        .filter(edge -> edge.to().equals(step.name()))
-                        .filter(edge -> edge.kind() != Edge.Kind.REJECTIONS)
-                        .map(edge -> dag.contract(edge.contract()))
-                        .toList();
-        return inputs.isEmpty() ? List.of(dag.contract(step.input())) : inputs;
+    private static String describe(Node.Step step, ColumnLink link) {
+        if (link.copies()) {
+            return link.kind() == ColumnLink.Kind.MASKED ? "masked" : "passed on";
+        }
+        return switch (step.work()) {
+            case Node.Work.Call call -> "by " + call.method();
+            case Node.Work.Plug plug ->
+                    "by " + plug.step() + (link.detail().isEmpty() ? "" : ": " + link.detail());
+            default -> "read from its JSON";
+        };
     }
 
     /** Returns identity edges, for nodes that read, write or forward columns unchanged. */

@@ -77,16 +77,18 @@ public final class DefaultRowScan implements RowScan {
     @Override
     public Findings scan(Caller caller, Scan scan) {
         ServiceContext context = new ServiceContext(services, caller.at(scan.workspace()));
+        // One more row shows whether the dataset exceeds the maximum.
+        long rows = scan.rows() == Long.MAX_VALUE ? scan.rows() : scan.rows() + 1;
         Map<String, List<String>> arguments =
-                AdHocPipeline.arguments(Map.of(), "rows", scan.rows(), List.of());
+                AdHocPipeline.arguments(Map.of(), "rows", rows, List.of());
         ResolvedDataset dataset = ResolvedDataset.of(scan.uri(), Map.of(), context);
-        return new Findings(
+        AdHocPipeline.Result result =
                 new AdHocPipeline(context, scan.herd())
                         .run(
                                 List.of(new AdHocPipeline.Input(dataset, arguments)),
                                 "  @step(\"Look\")\n",
                                 CONTRACTS.formatted(scan.chosen(), scan.code()),
-                                false)
-                        .rows());
+                                false);
+        return new Findings(result.rows(), result.report().rows().read() <= scan.rows());
     }
 }

@@ -11,6 +11,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.ParameterBinding;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.plugin.FileFormats;
@@ -182,6 +183,7 @@ final class SensitiveColumns {
             ResolvedDataset address,
             Set<String> hidden,
             Map<String, List<String>> layout) {
+        ColumnLabels labels = ColumnLabels.of(dag);
         for (Node node : dag.nodes()) {
             switch (node) {
                 case Node.Source it when refersTo(dag, it.uri(), address) -> {
@@ -193,7 +195,7 @@ final class SensitiveColumns {
                     }
                 }
                 case Node.Sink it when refersTo(dag, it.uri(), address) ->
-                        hidden.addAll(of(dag.contract(it.contract())));
+                        hidden.addAll(of(labels.marked(it.name(), dag.contract(it.contract()))));
                 default -> {}
             }
         }

@@ -101,7 +101,8 @@ final class AdmissionTest {
 
         bench.register(plain);
 
-        assertThat(bench.warnings).isEmpty();
+        assertThat(bench.warnings)
+                .allMatch(it -> it.message().startsWith("the labels of some datasets"));
     }
 
     @Test
@@ -361,5 +362,58 @@ final class AdmissionTest {
         Files.move(file, file.resolveSibling(releasedName(FIRST)));
 
         assertThat(shown(HERD)).isEqualTo(FIRST);
+    }
+
+    /** Returns a scenario that copies the file of the masked pipeline with another contract. */
+    private static Dag copy(String... personal) {
+        Contract it = person("1.0.0", personal);
+        Contract other =
+                new Contract(
+                        "Other",
+                        "other",
+                        "1.0.0",
+                        "",
+                        "Other",
+                        it.fields(),
+                        List.of(),
+                        null,
+                        null,
+                        null);
+        return new Dag(
+                Dag.FORMAT,
+                "copy",
+                RegistryFixture.HERD,
+                new TreeMap<>(),
+                List.of(other),
+                List.of(
+                        new Node.Source("in", "json://in.json", "Other", true),
+                        new Node.Sink("out", "json://copy.json", "Other")),
+                List.of(new Edge("in", "out", Edge.Kind.ROWS, "Other")),
+                List.of(),
+                new TreeMap<>());
+    }
+
+    @Test
+    void anotherContractNeedsAnApprovalToIgnoreTheLabelsOfADataset() {
+        assertThatThrownBy(() -> bench.register(copy("phone")))
+                .hasMessageContaining("another contract protects 'in.email'")
+                .hasMessageNotContaining("in.phone");
+        assertThatThrownBy(() -> bench.approve("alice")).hasMessageContaining("RNK-CLI-038");
+
+        bench.approve("bob");
+        bench.register(copy("phone"));
+
+        assertThat(bench.warnings).isEmpty();
+    }
+
+    @Test
+    void anApprovedContractVersionLiftsTheLabelsOfItsDatasets() {
+        Dag weaker = dag(person("2.0.0", "phone"), false, "phone");
+        approve(weaker);
+        bench.register(weaker);
+
+        bench.register(copy("phone"));
+
+        assertThat(bench.warnings).isEmpty();
     }
 }

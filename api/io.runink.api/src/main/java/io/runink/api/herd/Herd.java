@@ -70,6 +70,9 @@ public record Herd(
     /** The label that stores the policy {@code reuse-slices}, like {@link #ENGINES}. */
     public static final String REUSE_SLICES = "policy.reuse-slices";
 
+    /** The label that stores the policy {@code possible-exposures}, like {@link #ENGINES}. */
+    public static final String POSSIBLE_EXPOSURES = "policy.possible-exposures";
+
     /** DNS label rules (RFC 1123), so that a name can be a cgroup, a file and a host name. */
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -310,6 +313,13 @@ public record Herd(
      */
     public boolean masksPersonalData() {
         return MASKED.equals(labels.get(PERSONAL_DATA));
+    }
+
+    /**
+     * Returns whether an exposure of personal data needs an approval even if it is only possible.
+     */
+    public boolean approvesPossibleExposures() {
+        return "approve".equals(labels.get(POSSIBLE_EXPOSURES));
     }
 
     /** Creates a herd without access to any hosts. */

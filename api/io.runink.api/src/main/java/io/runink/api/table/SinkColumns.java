@@ -8,6 +8,9 @@ import io.runink.api.contract.Rule;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLabels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Traces the columns of sinks back through the built-in steps. Inferred contracts have no key,
@@ -25,16 +27,8 @@ import java.util.stream.Stream;
  */
 public final class SinkColumns {
 
-    /** The steps whose output columns have the values of the input columns of the same name. */
-    private static final Set<String> COPYING =
-            Set.of("deduplicate", "filter", "mask", "references", "select", "sort", "union");
-
-    /** The steps that copy the columns to which their parameters assign nothing. */
-    private static final Set<String> ASSIGNING = Set.of("cast", "default", "derive");
-
-    private final Map<String, Node> nodes = new HashMap<>();
-    private final Map<String, Contract> contracts = new HashMap<>();
-    private final Map<String, List<String>> inputs = new HashMap<>();
+    private final ColumnFlow flow;
+    private final ColumnLabels labels;
     private final Map<String, Contract> described = new HashMap<>();
 
     public SinkColumns(Dag dag) {
@@ -43,13 +37,8 @@ public final class SinkColumns {
 
     /** Creates the analysis of a pipeline that is being compiled. */
     public SinkColumns(List<Node> nodes, List<Edge> edges, List<Contract> contracts) {
-        nodes.forEach(it -> this.nodes.put(it.name(), it));
-        contracts.forEach(it -> this.contracts.put(it.name(), it));
-        for (Edge edge : edges) {
-            if (edge.kind() != Edge.Kind.REJECTIONS) {
-                inputs.computeIfAbsent(edge.to(), _ -> new ArrayList<>()).add(edge.from());
-            }
-        }
+        this.flow = new ColumnFlow(nodes, edges, contracts, _ -> Optional.empty());
+        this.labels = new ColumnLabels(flow);
     }
 
     /**
@@ -111,13 +100,14 @@ public final class SinkColumns {
 
     /** A step rejects rows of its input or of its output, so a name must mean the same in both. */
     private boolean readable(Node node, String column) {
-        if (!plain(output(node).field(column))) {
+        if (!plain(labels.marked(node.name(), flow.output(node)).field(column))) {
             return false;
         }
         if (!(node instanceof Node.Step step)) {
             return true;
         }
-        Optional<Field> input = contract(step.input()).field(column);
+        Optional<Field> input =
+                labels.marked(node.name(), flow.contract(step.input())).field(column);
         return input.isEmpty()
                 || (plain(input)
                         && !masked(node, column)
@@ -132,7 +122,7 @@ public final class SinkColumns {
 
     /** A row whose parent is rejected is itself rejected, so the parents need no tracing. */
     private List<String> suppliers(Node node) {
-        List<String> all = inputs.getOrDefault(node.name(), List.of());
+        List<String> all = flow.inputs(node).stream().map(Node::name).toList();
         return is(node, "references") ? all.stream().limit(1).toList() : all;
     }
 
@@ -140,14 +130,14 @@ public final class SinkColumns {
         Contract known = described.get(name);
         if (known == null) {
             Node node = node(name);
-            known = node instanceof Node.Source ? output(node) : inherit(node);
+            known = node instanceof Node.Source ? flow.output(node) : inherit(node);
             described.put(name, known);
         }
         return known;
     }
 
     private Contract inherit(Node node) {
-        Contract own = output(node);
+        Contract own = flow.output(node);
         boolean enforced = node instanceof Node.Step step && step.enforced() && !own.inferred();
         List<Contract> from =
                 suppliers(node).stream()
@@ -163,7 +153,7 @@ public final class SinkColumns {
         for (Field field : own.fields()) {
             String name = field.name();
             String origin = copied(node, name).orElse("");
-            Masking mask = masked(node, name) ? method(node, name) : null;
+            Masking mask = flow.mask(node, name).map(AppliedMask::method).orElse(null);
             // A cast or a default changes the values of a column, but not its names.
             Field named = from.getFirst().field(name).orElse(field);
             boolean renamed = !origin.isEmpty() && !origin.equals(name);
@@ -207,58 +197,15 @@ public final class SinkColumns {
         if (!(node instanceof Node.Step step)) {
             return Optional.of(column);
         }
-        Optional<String> same = Optional.of(column);
-        Optional<String> origin =
-                switch (step.work()) {
-                    case Node.Work.Validate _, Node.Work.Mask _ -> same;
-                    case Node.Work.Call _, Node.Work.Decode _ -> Optional.empty();
-                    case Node.Work.Plug it when COPYING.contains(it.step()) -> same;
-                    case Node.Work.Plug it when ASSIGNING.contains(it.step()) ->
-                            same.filter(_ -> assigned(node, column).isEmpty());
-                    case Node.Work.Plug it when it.step().equals("rename") ->
-                            assigned(node, column).or(() -> same);
-                    case Node.Work.Plug _ ->
-                            same.filter(_ ->
-                                    is(node, "join") && !parameter(node, "kind").contains("full"));
-                };
-        Optional<DataType> type = output(node).field(column).map(Field::type);
-        return origin.filter(it -> contract(step.input()).field(it).map(Field::type).equals(type));
-    }
-
-    /** A step assigns a column with a parameter of its name, or with an entry of {@code set}. */
-    private static Optional<String> assigned(Node node, String column) {
-        return Stream.concat(
-                        parameter(node, "set").stream()
-                                .map(it -> it.split("=", 2))
-                                .filter(it -> it.length == 2 && it[0].strip().equals(column))
-                                .map(it -> it[1].strip()),
-                        parameter(node, column).stream())
-                .findFirst();
+        Optional<DataType> type = flow.output(node).field(column).map(Field::type);
+        // The rows of a flattened list repeat their key.
+        return flow.copied(node, column)
+                .filter(_ -> !is(node, "flatten"))
+                .filter(it -> flow.contract(step.input()).field(it).map(Field::type).equals(type));
     }
 
     private boolean masked(Node node, String column) {
-        if (!(node instanceof Node.Step step)) {
-            return false;
-        }
-        if (step.work() instanceof Node.Work.Plug plug && plug.step().equals("mask")) {
-            List<String> listed = plug.parameters().get("columns");
-            return listed == null
-                    ? contract(step.input()).field(column).filter(Field::sensitive).isPresent()
-                    : listed.contains(column);
-        }
-        return step.work() instanceof Node.Work.Mask mask && mask.columns().contains(column);
-    }
-
-    /** Follows the rules of the step {@code mask} in docs/reference/steps.md. */
-    private Masking method(Node node, String column) {
-        Optional<Masking> stated =
-                parameter(node, "with").stream().findFirst().flatMap(Masking::parse);
-        if (stated.isPresent() || !parameter(node, "key").isEmpty()) {
-            return stated.orElse(Masking.PSEUDONYM);
-        }
-        return parameter(node, "to").isEmpty() && node instanceof Node.Step step
-                ? contract(step.input()).field(column).map(Field::masking).orElse(Masking.REDACT)
-                : Masking.GENERALIZE;
+        return flow.mask(node, column).isPresent();
     }
 
     private static boolean is(Node node, String name) {
@@ -267,27 +214,7 @@ public final class SinkColumns {
                 && plug.step().equals(name);
     }
 
-    private static List<String> parameter(Node node, String name) {
-        return node instanceof Node.Step step && step.work() instanceof Node.Work.Plug plug
-                ? plug.parameters().getOrDefault(name, List.of())
-                : List.of();
-    }
-
-    private Contract output(Node node) {
-        return contract(
-                switch (node) {
-                    case Node.Source it -> it.contract();
-                    case Node.Step it -> it.output();
-                    case Node.Sink it -> it.contract();
-                    case Node.Dlq _ -> "";
-                });
-    }
-
-    private Contract contract(String name) {
-        return Optional.ofNullable(contracts.get(name)).orElseThrow();
-    }
-
     private Node node(String name) {
-        return Optional.ofNullable(nodes.get(name)).orElseThrow();
+        return flow.node(name).orElseThrow();
     }
 }

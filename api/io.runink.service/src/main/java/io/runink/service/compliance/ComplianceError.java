@@ -14,7 +14,8 @@ public enum ComplianceError implements ErrorCode {
     ERASURE_OWN("005", ExitStatus.REFUSED),
     ERASURE_BEGUN("006", ExitStatus.REFUSED),
     RUN_OPEN("007", ExitStatus.REFUSED),
-    ERASURE_RUNNING("008", ExitStatus.REFUSED);
+    ERASURE_RUNNING("008", ExitStatus.REFUSED),
+    SUBJECT_UNCLEAR("009", ExitStatus.BAD_INPUT);
 
     private final String number;
     private final ExitStatus exit;

@@ -11,8 +11,9 @@ public interface ErasureService {
      * @param key the value that identifies the person in the data
      * @param column a personal column to compare; empty for the subject keys
      * @param herd empty for all herds that the caller may read
+     * @param subjects the person's kinds of subject, separated by commas; empty for all
      */
-    record PersonQuery(String key, String column, String herd) {
+    record PersonQuery(String key, String column, String herd, String subjects) {
 
         /** Omits the key, which is personal data. */
         @Override

@@ -8,10 +8,12 @@ import java.util.List;
  * The columns that contain personal data.
  *
  * @param unmarked unmasked output columns that their contracts do not mark as personal
+ * @param possible the outputs that may contain personal data; they are not findings
  */
 public record PersonalDataReport(
         List<PersonalDataColumn> columns,
         List<String> unmarked,
+        List<PossibleExposure> possible,
         List<String> missing,
         EvidenceEnvelope evidence)
         implements SignedReport {
@@ -55,6 +57,19 @@ public record PersonalDataReport(
             return role == ColumnRole.WRITTEN && state == MaskState.CLEAR && !marked;
         }
     }
+
+    /**
+     * Columns of an output to which a function or program may have copied personal data.
+     *
+     * @param origin the source or step, and its personal column
+     */
+    public record PossibleExposure(
+            String herd,
+            String pipeline,
+            String dataset,
+            List<String> columns,
+            String origin,
+            @JsonIgnore DatasetName name) {}
 
     @Override
     public boolean findings() {

@@ -27,8 +27,18 @@ public interface RowScan {
         }
     }
 
-    /** The strings that the code returned. */
-    record Findings(List<String> values) {}
+    /**
+     * The result of a scan.
+     *
+     * @param values the strings that the code returned
+     * @param complete whether the dataset has no more rows than the scan's maximum
+     */
+    record Findings(List<String> values, boolean complete) {
+
+        public Findings(List<String> values) {
+            this(values, true);
+        }
+    }
 
     Findings scan(Caller caller, Scan scan);
 }

@@ -4,6 +4,7 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The purpose of a run, derived from its record. */
@@ -23,6 +24,9 @@ public enum RunPurpose {
     /** The name prefix of the directories that internal runs write to. */
     public static final String SCRATCH = "runink-scratch";
 
+    /** A temporary directory has a random number after its prefix. */
+    private static final Pattern GENERATED = Pattern.compile("/" + SCRATCH + "[0-9]+(/|$)");
+
     /** Returns the purpose of a run. */
     public static RunPurpose of(RunRecord run) {
         RunOrigin origin = run.origin();
@@ -36,8 +40,9 @@ public enum RunPurpose {
         return origin.replay() != null ? REPLAY : origin.retried().isEmpty() ? DATA : RETRY;
     }
 
-    private static boolean scratch(String location) {
-        return location.contains("/" + SCRATCH);
+    /** Returns whether a path or URI is in a directory that was generated for an internal run. */
+    public static boolean scratch(String location) {
+        return GENERATED.matcher(location).find();
     }
 
     /** Returns the run that this one retries or replays; null for none. */

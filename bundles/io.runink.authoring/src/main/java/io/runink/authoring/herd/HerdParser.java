@@ -36,7 +36,9 @@ public final class HerdParser {
                                     "trusted-engines = [\"big\"] in the table [grants]",
                             Herd.ROLES, "roles = [\"" + ROLE_EXAMPLE + "\"] in the table [grants]",
                             Herd.RUNTIMES, "runtimes = [\"ml\"] in the table [grants]",
-                            Herd.REUSE_SLICES, "reuse-slices = true in the table [policy]"));
+                            Herd.REUSE_SLICES, "reuse-slices = true in the table [policy]",
+                            Herd.POSSIBLE_EXPOSURES,
+                                    "possible-exposures = \"approve\" in the table [policy]"));
 
     /** Maximum length of a definition in characters. */
     static final int SIZE_MAX = 64 * 1024;
@@ -110,10 +112,7 @@ public final class HerdParser {
         IsolationLevel isolation = isolation(policy);
         boolean slicePerStep = values.flag(policy, "slice-per-step");
         boolean shared = shared(policy, slicePerStep);
-        personalData(policy).ifPresent(it -> labels.put(Herd.PERSONAL_DATA, it));
-        if (policy.has("reuse-slices")) {
-            labels.put(Herd.REUSE_SLICES, Boolean.toString(values.flag(policy, "reuse-slices")));
-        }
+        addPolicies(policy, labels);
         JsonNode grants = grants(values.table(root, "grants"));
         List<String> commands =
                 values.granted(
@@ -263,6 +262,7 @@ public final class HerdParser {
                                 "slice-per-step",
                                 "shared-slice",
                                 "reuse-slices",
+                                "possible-exposures",
                                 Herd.PERSONAL_DATA));
         names.addAll(UNSUPPORTED_POLICIES);
         values.refuseUnknownKeys(table, "policy.", names);
@@ -289,17 +289,28 @@ public final class HerdParser {
     }
 
     /** Returns the personal data policy, or empty if none is specified. */
-    private Optional<String> personalData(JsonNode policy) {
-        JsonNode node = policy.path(Herd.PERSONAL_DATA);
+    /** Adds the policies that are stored as labels. */
+    private void addPolicies(JsonNode policy, Map<String, String> labels) {
+        choice(policy, Herd.PERSONAL_DATA, Herd.MASKED, "clear")
+                .ifPresent(it -> labels.put(Herd.PERSONAL_DATA, it));
+        choice(policy, "possible-exposures", "approve", "report")
+                .ifPresent(it -> labels.put(Herd.POSSIBLE_EXPOSURES, it));
+        if (policy.has("reuse-slices")) {
+            labels.put(Herd.REUSE_SLICES, Boolean.toString(values.flag(policy, "reuse-slices")));
+        }
+    }
+
+    private Optional<String> choice(JsonNode policy, String name, String strict, String lenient) {
+        JsonNode node = policy.path(name);
         if (node.isMissingNode()) {
             return Optional.empty();
         }
-        if (!List.of(Herd.MASKED, "clear").contains(node.asText())) {
+        if (!List.of(strict, lenient).contains(node.asText())) {
             values.invalid(
-                    "policy." + Herd.PERSONAL_DATA,
+                    "policy." + name,
                     node,
-                    "masked or clear",
-                    "write " + Herd.PERSONAL_DATA + " = \"masked\"");
+                    strict + " or " + lenient,
+                    "write " + name + " = \"" + strict + "\"");
         }
         return Optional.ofNullable(node.textValue());
     }

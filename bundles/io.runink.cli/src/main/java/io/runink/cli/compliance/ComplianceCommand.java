@@ -79,7 +79,7 @@ public final class ComplianceCommand {
                             ? new String(
                                     session.in().readNBytes(KEY_BYTES_MAX), StandardCharsets.UTF_8)
                             : person.key;
-            return new PersonQuery(key, person.column, scope.herd);
+            return new PersonQuery(key, person.column, scope.herd, person.subjects);
         } catch (IOException e) {
             throw AtomicFile.unreadable("standard input", e);
         }
@@ -115,6 +115,15 @@ public final class ComplianceCommand {
                 defaultValue = "",
                 description = "Compare KEY with this personal column instead of the subject keys.")
         String column = "";
+
+        @Option(
+                names = "--subjects",
+                paramLabel = "KINDS",
+                defaultValue = "",
+                description =
+                        "Search only contracts with one of these kinds, such as customers, in"
+                                + " their label 'subjects', and those without that label.")
+        String subjects = "";
     }
 
     @Command(

@@ -115,6 +115,15 @@ record ReportScreen(Session session) {
                     it.role().text() + " by " + it.pipeline());
         }
         print(table);
+        for (PersonalDataReport.PossibleExposure it : report.possible()) {
+            line(
+                    "%s may contain %s in %s: code of '%s' receives it unmasked."
+                            .formatted(
+                                    shown(it.name()),
+                                    it.origin(),
+                                    String.join(", ", it.columns()),
+                                    it.pipeline()));
+        }
         missing(report);
     }
 

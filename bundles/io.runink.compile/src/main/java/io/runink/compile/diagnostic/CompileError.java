@@ -70,7 +70,8 @@ public enum CompileError implements ErrorCode {
     QUERY_RESULT("RNK-COMPILE-061"),
     QUERY_UNANALYZED("RNK-COMPILE-062"),
     QUERY_FLOAT_SUM("RNK-COMPILE-063"),
-    TABLE_MODE("RNK-COMPILE-090");
+    TABLE_MODE("RNK-COMPILE-090"),
+    PERSONAL_PARTITION("RNK-COMPILE-091");
 
     private final String code;
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,10 +71,11 @@ public record ErasurePlanner(ServiceContext context) {
         return rows.searchTables(false).into(rows);
     }
 
-    /** Includes the column: equal values in different columns identify different persons. */
+    /** Equal values identify different persons if their columns or kinds of subject differ. */
     private String digest(SubjectKey key) {
         String column = key.column().isEmpty() ? "" : ColumnNames.fold(key.column()) + "=";
-        return Decisions.log(context).digest(column + key.value());
+        String subjects = key.subjects().isEmpty() ? "" : new TreeSet<>(key.subjects()) + ":";
+        return Decisions.log(context).digest(subjects + column + key.value());
     }
 
     /** Returns the positions that the person's rows had when the erasures were requested. */
@@ -97,7 +99,8 @@ public record ErasurePlanner(ServiceContext context) {
     public PersonReport find(PersonQuery query) {
         String value = requireKey(query.key());
         VisiblePipelines all = VisiblePipelines.of(context, query.herd());
-        SubjectKey key = key(value, query.column(), all);
+        SubjectKey key =
+                SubjectKinds.select(key(value, query.column(), all), query.subjects(), all);
         SubjectRows rows = rows(key, query.herd(), all);
         String subject = digest(key);
         List<PersonLocation> locations = rows.datasets().stream().map(Location::location).toList();
@@ -108,18 +111,22 @@ public record ErasurePlanner(ServiceContext context) {
                                 new PersonReport(
                                         subject,
                                         locations,
-                                        List.copyOf(rows.compared()),
+                                        key.describe(rows.compared()),
                                         rows.searched(),
                                         rows.unsearched(),
                                         all.missing(),
                                         evidence));
     }
 
-    private static TargetState state(Location location) {
+    private TargetState state(Location location) {
         if (!location.held().isEmpty()) {
             return TargetState.HELD;
         }
-        return location.by() != null && !location.rejected() && location.clear().isEmpty()
+        PipelineRun by = location.by();
+        return by != null
+                        && location.node() instanceof Node.Sink sink
+                        && location.clear().isEmpty()
+                        && !new OutputColumns(by.columns(context), sink).identify()
                 ? TargetState.PSEUDONYMISED
                 : TargetState.ERASABLE;
     }
@@ -129,8 +136,12 @@ public record ErasurePlanner(ServiceContext context) {
         PersonQuery person = query.subject();
         String value = requireKey(person.key());
         VisiblePipelines all = VisiblePipelines.of(context, person.herd());
-        SubjectKey key = key(value, person.column(), all);
+        SubjectKey key =
+                SubjectKinds.select(key(value, person.column(), all), person.subjects(), all);
         SubjectRows rows = rows(key, person.herd(), all);
+        if (query.request()) {
+            SubjectKinds.requireOne(key, all, it -> rows(it, person.herd(), all));
+        }
         String subject = digest(key);
         String id =
                 query.request()
@@ -154,7 +165,7 @@ public record ErasurePlanner(ServiceContext context) {
                                         counts,
                                         targets,
                                         steps,
-                                        List.copyOf(rows.compared()),
+                                        key.describe(rows.compared()),
                                         rows.searched(),
                                         rows.unsearched(),
                                         all.missing(),
@@ -164,7 +175,7 @@ public record ErasurePlanner(ServiceContext context) {
                                         evidence));
     }
 
-    private static ErasureTarget target(Location location, SubjectKey key) {
+    private ErasureTarget target(Location location, SubjectKey key) {
         PersonLocation it = location.location();
         return new ErasureTarget(
                 it.dataset(),
@@ -187,7 +198,7 @@ public record ErasurePlanner(ServiceContext context) {
     }
 
     /** Describes who or what deletes the rows. */
-    private static String deletedBy(Location location) {
+    private String deletedBy(Location location) {
         if (state(location) == TargetState.HELD) {
             return "nothing: " + location.held();
         }

@@ -81,6 +81,11 @@ public record ErasureRequests(ServiceContext context) {
             String subject,
             SubjectRows rows) {
         String herd = herd(all, requested);
+        if (!key.subjects().isEmpty() && !context.need(Barn.class).upgraded()) {
+            throw ComplianceError.SUBJECT_UNCLEAR.exception(
+                    "a node of an earlier version would erase every kind of subject",
+                    "upgrade all nodes, or specify the key's column with --column");
+        }
         String id = newId();
         Erasure request =
                 Erasure.request(
@@ -91,14 +96,15 @@ public record ErasureRequests(ServiceContext context) {
                         rows.positions().stream()
                                 .map(it -> new Erasure.Position(it.file(), it.line()))
                                 .toList(),
-                        List.copyOf(rows.compared()));
+                        key.describe(rows.compared()));
         // A request changes no rows, so it waits only for this node.
         synchronized (ErasureLock.LOCAL) {
             cleanUp(herd);
             // The request is stored first, so that a crash cannot leave an unidentifiable secret.
             erasures().save(request);
-            byte[] held =
-                    Json.bytes(new HeldKey(context.who().toString(), key.value(), key.column()));
+            String by = context.who().toString();
+            String subjects = String.join(",", key.subjects());
+            byte[] held = Json.bytes(new HeldKey(by, key.value(), key.column(), subjects));
             try {
                 context.need(SecretStore.class).put(context.who(), herd, HeldKey.name(id), held);
             } catch (RuntimeException e) {
@@ -247,7 +253,8 @@ public record ErasureRequests(ServiceContext context) {
                 new Eraser(
                                 context,
                                 all,
-                                ErasurePlanner.key(held.key(), held.column(), all),
+                                ErasurePlanner.key(held.key(), held.column(), all)
+                                        .among(held.subjects()),
                                 erasure.approved(own),
                                 fence)
                         .run(before);

@@ -8,12 +8,14 @@ import java.util.regex.Pattern;
  *
  * @param by in the format of {@link io.runink.api.access.Principal}
  * @param column the column to compare; empty for the subject keys
+ * @param subjects the kinds of subject, separated by commas; empty for all
  */
-public record HeldKey(String by, String key, String column) {
+public record HeldKey(String by, String key, String column, String subjects) {
 
-    /** Requests stored by earlier versions have no column. */
+    /** Requests stored by earlier versions have no column and no subjects. */
     public HeldKey {
         column = column == null ? "" : column;
+        subjects = subjects == null ? "" : subjects;
     }
 
     private static final String PREFIX = "erasure.";

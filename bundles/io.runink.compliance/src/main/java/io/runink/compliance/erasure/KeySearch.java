@@ -216,6 +216,7 @@ final class KeySearch {
 
     private List<Field> otherColumns(Contract contract) {
         return PipelineRun.personal(contract).stream()
+                .filter(_ -> !key.excludes(contract))
                 .filter(it -> it.type().kind() == DataType.Kind.STRING)
                 .filter(it -> !key.columns(contract).contains(it))
                 .toList();

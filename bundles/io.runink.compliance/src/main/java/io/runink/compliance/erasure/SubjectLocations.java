@@ -267,7 +267,7 @@ final class SubjectLocations {
                                 ? Set.copyOf(present.keySet())
                                 : Set.of(),
                         Set.copyOf(digest),
-                        PipelineRun.label(by.contract(sink), "legalHold"),
+                        by.held(sink),
                         clear(by, dataset)));
     }
 

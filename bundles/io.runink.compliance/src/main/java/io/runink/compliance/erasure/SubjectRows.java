@@ -7,7 +7,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.PersonalColumn;
+import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SubjectKey;
@@ -90,6 +90,8 @@ final class SubjectRows {
         }
     }
 
+    private static final String JOINED = "it has the person's values in joined rows without a key";
+
     private final ServiceContext context;
     private final KeySearch search;
     private final SubjectValueSearch person;
@@ -101,6 +103,7 @@ final class SubjectRows {
     private final List<PipelineRun> last;
 
     private final EarlierRuns earlier;
+    private final HerdLabels labels;
 
     /** Earlier positions of the person's rows in sources, which may since have been deleted. */
     private final Set<RowSearch.Found> before;
@@ -126,6 +129,7 @@ final class SubjectRows {
         this.last = pipelines.list();
         this.person = new SubjectValueSearch(context, key, pipelines.versions());
         this.earlier = EarlierRuns.of(context, pipelines, key);
+        this.labels = new HerdLabels(context, pipelines);
         this.locations = new SubjectLocations(context, pipelines);
         this.before = before.stream().map(KeySearch::plain).collect(Collectors.toSet());
     }
@@ -210,27 +214,13 @@ final class SubjectRows {
         }
         EarlierRuns.open(context, herd).forEach(unsearched::putIfAbsent);
         earlier.unsearched().forEach(unsearched::putIfAbsent);
-        pipelines.versions().forEach(by -> by.ends().forEach(it -> addCondition(by, it)));
+        new UnsearchedDatasets(context, key, unsearched, conditions).review(pipelines.versions());
         return this;
-    }
-
-    private void addCondition(PipelineRun by, Node node) {
-        DatasetName dataset = by.dataset(context, node);
-        String why = unsearched.get(dataset.uri());
-        String condition = RemainingRows.condition(key, by, node, dataset);
-        if (dataset.local() || why == null || condition.isEmpty()) {
-            return;
-        }
-        if (!why.contains(" = KEY")) {
-            unsearched.put(dataset.uri(), why + ": query it for the rows where " + condition);
-        }
-        if (PipelineRun.label(by.contract(node), "legalHold").isEmpty()) {
-            conditions.putIfAbsent(dataset.uri(), condition);
-        }
     }
 
     private void find(PipelineRun by, RunInputs inputs) throws IOException {
         Set<Node> opaque = new HashSet<>();
+        List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
                 by.dag()
                         .nodes(Node.Sink.class)
@@ -244,6 +234,9 @@ final class SubjectRows {
             found.addAll(before);
             found.addAll(locations.written());
             positions.addAll(found);
+            if (inputs.include(by, source, found)) {
+                withPerson.add(source);
+            }
             follow(by, source, undeclared.isEmpty() ? found : positions);
             if (source.readsNewFiles()) {
                 locations.loaded(by, inputs.files(by, source));
@@ -261,15 +254,22 @@ final class SubjectRows {
             if (!dataset.local() && !undeclared.contains(sink) && !inputs.reach(by, sink)) {
                 continue;
             }
+            OutputColumns columns = new OutputColumns(by.columns(context), sink);
+            List<Node.Source> joined = withPerson.stream().filter(columns::untraceable).toList();
+            if (joined.stream().anyMatch(it -> !columns.hasKeyOf(it, key))) {
+                searchOutput(by, sink, List.of(), JOINED);
+            }
             if (changed.isPresent()) {
                 searchOutput(by, sink, inputs.whyNotFollowed(by, sink, changed.get()));
             } else if (!Collections.disjoint(by.upstream(sink), opaque)) {
                 searchOutput(by, sink, "it derives from a source that was not searched");
             } else if (!inputs.followsAll(by, sink)) {
                 searchOutput(by, sink, "it has more rows than can be traced");
+            } else if (!joined.isEmpty()) {
+                searchOutput(by, sink, JOINED);
             } else if (by.changesValues(sink)
                     && dataset.local()
-                    && !clearKeys(by, sink, dataset).isEmpty()) {
+                    && !columns.keys(key, by.dag()).isEmpty()) {
                 searchOutput(by, sink, "it may contain keys that are not in its sources");
             }
         }
@@ -287,8 +287,11 @@ final class SubjectRows {
         List<Field> keys = key.columns(contract);
         String dataset = by.dataset(context, source).uri();
         if (keys.isEmpty()) {
-            if (!RunInputs.hasPersons(by, source) || inputs.followed(by, source)) {
+            if (key.excludes(contract) || inputs.followed(by, source)) {
                 return true;
+            }
+            if (!RunInputs.hasPersons(by, source)) {
+                return !labels.undeclared(by, source);
             }
             if (!search.canRead(by, source) || search.exists(by, source)) {
                 String column =
@@ -337,25 +340,14 @@ final class SubjectRows {
         });
     }
 
-    /** Returns the unmasked key columns of an output. */
-    private List<Field> clearKeys(PipelineRun by, Node.Sink sink, DatasetName dataset) {
-        Set<String> names = SubjectValueSearch.keyColumns(key, by.dag(), sink.name());
-        Set<String> masked =
-                PersonalColumn.of(context, by).stream()
-                        .filter(it -> it.dataset().equals(dataset) && it.masked())
-                        .map(PersonalColumn::column)
-                        .collect(Collectors.toSet());
-        return by.contract(sink).fields().stream()
-                .filter(it -> names.contains(it.name()) && !masked.contains(it.name()))
-                .toList();
+    /** Searches the files of an output to which rows cannot be traced, for the given reason. */
+    private void searchOutput(PipelineRun by, Node.Sink sink, String why) throws IOException {
+        List<Field> keys = new OutputColumns(by.columns(context), sink).keys(key, by.dag());
+        searchOutput(by, sink, keys, why);
     }
 
-    /**
-     * Searches the files of an output to which rows cannot be traced.
-     *
-     * @param why the reason
-     */
-    private void searchOutput(PipelineRun by, Node.Sink sink, String why) throws IOException {
+    private void searchOutput(PipelineRun by, Node.Sink sink, List<Field> keys, String why)
+            throws IOException {
         DatasetName dataset = by.dataset(context, sink);
         boolean remains = by.remains(context, sink);
         RowTracking.RunTracker run =
@@ -370,7 +362,6 @@ final class SubjectRows {
         if (!exists || !(remains || locations.isLast(by))) {
             return;
         }
-        List<Field> keys = clearKeys(by, sink, dataset);
         if (keys.isEmpty() && dataset.local() && sink.appends()) {
             // The other files of the directory are from other runs.
             files.forEach(it -> unsearched.put(DatasetName.of(it).uri(), why));

@@ -194,7 +194,7 @@ final class SubjectTables {
                                 node,
                                 sink ? withEarlierMasks(by, columns.keys()) : columns.keys(),
                                 columns.complete() && (!sink || by.hasOneDataset(context, node)),
-                                sink || isLatest(by) ? held(by, node) : "");
+                                sink || isLatest(by) ? by.held(node) : "");
                 Use use = new Use(table.dataset(), by.run().herd(), by.run().scenario(), sink);
                 Table before = uses.remove(use);
                 if (before == null) {
@@ -230,17 +230,6 @@ final class SubjectTables {
                         .descriptor(by.scheme(node), source ? "source" : "sink")
                         .filter(it -> it.remote() && !it.storage())
                         .isPresent();
-    }
-
-    /** A contract that the compiler inferred is under the holds of those that it derives from. */
-    private static String held(PipelineRun by, Node node) {
-        Stream<Node> before =
-                by.contract(node).inferred() ? by.upstream(node).stream() : Stream.empty();
-        return Stream.concat(Stream.of(node), before)
-                .map(it -> PipelineRun.label(by.contract(it), "legalHold"))
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElse("");
     }
 
     /** Adds the masks of other pipelines, if a run may have read keys that they had masked. */

@@ -97,6 +97,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                 expired(context, by, produced, unsearched);
             }
         }
+        TaskOutputs.unsearched(context, all.versions()).forEach(unsearched::putIfAbsent);
         runs.sort(
                 Comparator.comparing((PipelineRun it) -> it.run().started())
                         .thenComparing(it -> it.run().run()));

@@ -3,6 +3,11 @@ package io.runink.compliance.pipeline;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnOrigin;
+import io.runink.api.flow.ColumnOrigin.Basis;
+import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.service.context.PastRuns;
@@ -10,11 +15,12 @@ import io.runink.service.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,7 +31,7 @@ import java.util.stream.Stream;
  * @param source whether the pipeline reads it; otherwise the pipeline writes it
  * @param contract its ID and version; empty if it is inferred
  * @param marked whether that contract marks it as personal
- * @param rule the mask that the contract of its origin requires; empty for none
+ * @param rule the applied mask, or else the required one; empty if its origin requires none
  * @param key the secret of that mask; empty for none
  * @param masked whether its values are masked
  * @param of the dataset and column of its origin; empty for a source column
@@ -45,44 +51,27 @@ public record PersonalColumn(
     /** Returns the personal columns that a run reads and writes. */
     public static List<PersonalColumn> of(ServiceContext context, PipelineRun by) {
         List<PersonalColumn> columns = new ArrayList<>();
-        Map<DatasetName, Contract> read = new HashMap<>();
-        by.dag()
-                .nodes(Node.Source.class)
-                .forEach(source -> {
-                    Contract contract = by.contract(source);
-                    DatasetName dataset = by.dataset(context, source);
-                    read.put(dataset, contract);
-                    Stream.concat(PipelineRun.personal(contract).stream(), encoded(by, contract))
-                            .forEach(it ->
-                                    columns.add(
-                                            column(
-                                                    by, dataset, contract, it, true, it, false,
-                                                    "")));
-                });
-        by.dag()
-                .nodes(Node.Sink.class)
-                .forEach(sink -> {
-                    Contract contract = by.contract(sink);
-                    flows(by, by.dataset(context, sink), read.keySet())
-                            .forEach(it -> {
-                                List<PersonalColumn> traced = written(by, it, contract, read);
-                                columns.addAll(traced);
-                                columns.addAll(derived(by, sink, it, traced));
-                            });
-                });
+        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            Contract contract = by.contract(source);
+            DatasetName dataset = by.dataset(context, source);
+            Stream.concat(PipelineRun.personal(contract).stream(), encoded(by, contract))
+                    .forEach(it ->
+                            columns.add(
+                                    column(
+                                            by,
+                                            dataset,
+                                            contract,
+                                            it,
+                                            true,
+                                            it,
+                                            Optional.empty(),
+                                            "")));
+        }
+        ColumnLabels labels = by.columns(context);
+        by.remainingSinks(context).forEach(it -> columns.addAll(written(context, by, labels, it)));
         Set<List<Object>> seen = new HashSet<>();
         columns.removeIf(it -> !it.source && !seen.add(List.of(it.identity(), it.of)));
         return columns;
-    }
-
-    /**
-     * Returns the flows that describe a run's output. A dataset that retains rows also has flows
-     * from the inputs of other partitions and versions, whose contracts this run does not have.
-     */
-    private static List<DataFlow> flows(PipelineRun by, DatasetName to, Set<DatasetName> read) {
-        List<DataFlow> all = by.flows().stream().filter(it -> it.to().equals(to)).toList();
-        List<DataFlow> own = all.stream().filter(it -> read.containsAll(it.from())).toList();
-        return own.isEmpty() ? all : own;
     }
 
     /** Returns the columns of all versions. A later version's column supersedes an earlier one. */
@@ -100,7 +89,7 @@ public record PersonalColumn(
 
     /**
      * Columns that a version writes without treating them as personal, although another version or
-     * pipeline writes the same column to the same dataset as personal data.
+     * pipeline protects the column that it reads, or the same column of the dataset that it writes.
      */
     public static List<PersonalColumn> undeclared(ServiceContext context, VisiblePipelines all) {
         List<PersonalColumn> declared =
@@ -109,6 +98,7 @@ public record PersonalColumn(
                         .filter(it -> !it.source())
                         .toList();
         List<PersonalColumn> columns = new ArrayList<>();
+        HerdLabels labels = new HerdLabels(context, all);
         for (PipelineRun by : all.versions()) {
             for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
                 DatasetName dataset = by.dataset(context, sink);
@@ -129,8 +119,28 @@ public record PersonalColumn(
                     }
                 }
             }
+            labels.disclosures(by)
+                    .filter(it -> it.kind() == Disclosure.Kind.DATASET_LABEL)
+                    .map(it -> inherited(context, by, it))
+                    .filter(it -> columns.stream().noneMatch(it::sameAs))
+                    .toList()
+                    .forEach(columns::add);
         }
         return columns;
+    }
+
+    private static PersonalColumn inherited(ServiceContext context, PipelineRun by, Disclosure it) {
+        Field origin = it.origin().field();
+        Node source = by.dag().node(it.origin().node());
+        String of = by.dataset(context, source).uri() + " " + origin.name();
+        Contract contract = by.contract(it.node());
+        DatasetName dataset = by.dataset(context, it.node());
+        return column(by, dataset, contract, it.column(), false, origin, Optional.empty(), of)
+                .unmasked(by, contract, it.column());
+    }
+
+    private boolean sameAs(PersonalColumn other) {
+        return identity().equals(other.identity());
     }
 
     /** Returns whether a run has the version that this column is from. */
@@ -209,106 +219,56 @@ public record PersonalColumn(
                                                 it.maskTo())));
     }
 
-    /** Written columns that are personal although no source column is: a step produced them. */
-    private static List<PersonalColumn> derived(
-            PipelineRun by, Node.Sink sink, DataFlow flow, List<PersonalColumn> traced) {
-        Contract contract = by.contract(sink);
-        List<Contract> contracts =
-                Stream.concat(
-                                Stream.of(sink),
-                                by.upstream(sink).stream().filter(Node.Step.class::isInstance))
-                        .map(by::contract)
-                        .toList();
-        List<PersonalColumn> columns = new ArrayList<>();
-        encoded(by, contract)
-                .forEach(it ->
-                        columns.add(
-                                column(
-                                        by,
-                                        flow.to(),
-                                        contract,
-                                        it,
-                                        false,
-                                        it,
-                                        masked(by, sink, it.name().split("\\.", 2)[0]),
-                                        flow.to().uri() + " " + it.name())));
-        for (Field field : contract.fields()) {
-            if (traced.stream().anyMatch(it -> it.column().equals(field.name()))) {
-                continue;
-            }
-            contracts.stream()
-                    .flatMap(it -> it.field(field.name()).stream())
-                    .filter(Field::sensitive)
-                    .min(Comparator.comparing(it -> it.masking() == null))
-                    .ifPresent(it ->
-                            columns.add(
-                                    column(
-                                            by,
-                                            flow.to(),
-                                            contract,
-                                            field,
-                                            false,
-                                            it,
-                                            masked(by, sink, field.name()),
-                                            flow.to().uri() + " " + field.name())));
-        }
-        return columns;
-    }
-
-    /** Returns whether the column passes a masking step on every path to a node. */
-    private static boolean masked(PipelineRun by, Node node, String column) {
-        if (node instanceof Node.Step step && masks(by, step, column)) {
-            return true;
-        }
-        List<Node> inputs =
-                by.inputs(node).stream()
-                        .filter(it -> by.contract(it).field(column).isPresent())
-                        .toList();
-        return !inputs.isEmpty() && inputs.stream().allMatch(it -> masked(by, it, column));
-    }
-
-    /** By default, the step {@code mask} masks the columns that the contract marks. */
-    static boolean masks(PipelineRun by, Node.Step step, String column) {
-        if (step.work() instanceof Node.Work.Plug plug && plug.step().equals("mask")) {
-            List<String> named = plug.parameters().get("columns");
-            return named == null
-                    ? by.dag()
-                            .contract(step.input())
-                            .field(column)
-                            .filter(Field::sensitive)
-                            .isPresent()
-                    : named.contains(column);
-        }
-        return step.work() instanceof Node.Work.Mask mask && mask.columns().contains(column);
-    }
-
     /** Returns whether the personal data first appears here: it is read, or a step produced it. */
     public boolean original() {
         return source || of.equals(dataset.uri() + " " + column);
     }
 
     private static List<PersonalColumn> written(
-            PipelineRun by, DataFlow flow, Contract contract, Map<DatasetName, Contract> read) {
+            ServiceContext context, PipelineRun by, ColumnLabels labels, Node.Sink sink) {
+        Contract contract = by.contract(sink);
+        DatasetName dataset = by.dataset(context, sink);
         List<PersonalColumn> columns = new ArrayList<>();
         for (Field field : contract.fields()) {
-            for (DataFlow.Origin origin : flow.columns().getOrDefault(field.name(), List.of())) {
-                DatasetName from = flow.from().get(origin.from());
-                Optional.ofNullable(read.get(from))
-                        .flatMap(it -> it.field(origin.column()))
-                        .filter(Field::sensitive)
-                        .filter(it -> inherits(origin, it, field))
-                        .ifPresent(it ->
-                                columns.add(
-                                        column(
-                                                by,
-                                                flow.to(),
-                                                contract,
-                                                field,
-                                                false,
-                                                it,
-                                                origin.masked(),
-                                                from.uri() + " " + it.name())));
+            List<ColumnOrigin> personal =
+                    labels.origins(sink, field.name()).stream()
+                            .filter(it -> it.field().sensitive() && it.basis() != Basis.ASSUMED)
+                            .toList();
+            Map<String, List<ColumnOrigin>> bySource = new LinkedHashMap<>();
+            for (ColumnOrigin it : personal) {
+                if (by.dag().node(it.node()) instanceof Node.Source source) {
+                    String of = by.dataset(context, source).uri() + " " + it.field().name();
+                    bySource.computeIfAbsent(of, _ -> new ArrayList<>()).add(it);
+                }
             }
+            if (bySource.isEmpty() && !personal.isEmpty()) {
+                // A step has produced the values. A later contract can only have added a mask.
+                bySource.put(dataset.uri() + " " + field.name(), personal.reversed());
+            }
+            bySource.forEach((of, paths) ->
+                    columns.add(
+                            column(
+                                    by,
+                                    dataset,
+                                    contract,
+                                    field,
+                                    false,
+                                    paths.getFirst().field(),
+                                    ColumnOrigin.weakestMask(paths),
+                                    of)));
+        }
+        for (Field it : encoded(by, contract).toList()) {
+            List<ColumnOrigin> json = labels.origins(sink, it.name().split("\\.", 2)[0]);
+            columns.add(
+                    column(
+                            by,
+                            dataset,
+                            contract,
+                            it,
+                            false,
+                            it,
+                            ColumnOrigin.weakestMask(json),
+                            dataset.uri() + " " + it.name()));
         }
         return columns;
     }
@@ -318,14 +278,6 @@ public record PersonalColumn(
         return how.startsWith("by ") && !how.contains(": ");
     }
 
-    /**
-     * Returns whether a column inherits personal data from its origin. As in the compiler, the
-     * output of a function, command or SQL step does so only if it is marked or has the same name.
-     */
-    private static boolean inherits(DataFlow.Origin origin, Field from, Field to) {
-        return !unknown(origin.how()) || to.sensitive() || to.name().equals(from.name());
-    }
-
     private static PersonalColumn column(
             PipelineRun by,
             DatasetName dataset,
@@ -333,7 +285,7 @@ public record PersonalColumn(
             Field field,
             boolean source,
             Field ruled,
-            boolean masked,
+            Optional<AppliedMask> mask,
             String of) {
         return new PersonalColumn(
                 by,
@@ -344,9 +296,11 @@ public record PersonalColumn(
                 field.sensitive()
                         || contract.inferred()
                         || PipelineRun.label(contract, "personal-data").equals("none"),
-                ruled.masking() == null ? "" : ruled.masking().text(),
-                ruled.maskKey() == null ? "" : ruled.maskKey(),
-                masked,
+                ruled.masking() == null
+                        ? ""
+                        : mask.map(AppliedMask::method).orElse(ruled.masking()).text(),
+                mask.map(AppliedMask::key).orElse(Objects.toString(ruled.maskKey(), "")),
+                mask.isPresent(),
                 of);
     }
 }

@@ -9,6 +9,8 @@ import io.runink.api.dag.ParameterBinding;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
 import io.runink.api.error.RuninkException;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.plugin.Plugins;
@@ -25,9 +27,11 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +92,25 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
         return contract.labels().getOrDefault(name, contract.labels().getOrDefault(kebab, ""));
     }
 
+    /** Returns the origins and the protection of the run's columns. */
+    public ColumnLabels columns(ServiceContext context) {
+        return new ColumnLabels(
+                ColumnFlow.of(
+                        dag, it -> ColumnFlow.installed(context.need(Plugins.class)).apply(it)));
+    }
+
+    /** Returns the contract whose label, such as a retention period, applies to a node's rows. */
+    public Optional<Contract> governing(Node node, String label) {
+        return ColumnLabels.of(dag).governing(node).stream()
+                .filter(it -> !label(it, label).isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the reason for the legal hold on a node's rows; empty if there is none. */
+    public String held(Node node) {
+        return governing(node, "legalHold").map(it -> label(it, "legalHold")).orElse("");
+    }
+
     /** The personal columns of a contract. */
     public static List<Field> personal(Contract contract) {
         return contract.fields().stream().filter(Field::sensitive).toList();
@@ -101,6 +124,14 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
             case Node.Step it -> dag.contract(it.output());
             case Node.Dlq it -> throw new IllegalArgumentException(it.name() + " has no contract");
         };
+    }
+
+    /** The sinks whose datasets may still have rows of this version. */
+    public List<Node.Sink> remainingSinks(ServiceContext context) {
+        Set<DatasetName> written = flows.stream().map(DataFlow::to).collect(Collectors.toSet());
+        return dag.nodes(Node.Sink.class)
+                .filter(it -> written.contains(dataset(context, it)))
+                .toList();
     }
 
     /** The sources and sinks. */

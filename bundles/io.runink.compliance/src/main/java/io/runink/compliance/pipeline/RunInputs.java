@@ -65,6 +65,18 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
                 .orElse(List.of());
     }
 
+    /** Returns whether a run has read one of these rows from a source. */
+    public boolean include(PipelineRun by, Node.Source source, Set<RowSearch.Found> rows)
+            throws IOException {
+        Set<InputFile> found =
+                rows.stream().map(it -> unnamed(it.file())).collect(Collectors.toSet());
+        return files(by, source).stream().map(RunInputs::unnamed).anyMatch(found::contains);
+    }
+
+    private static InputFile unnamed(InputFile it) {
+        return new InputFile("", it.path(), it.bytes(), it.changed());
+    }
+
     /**
      * Explains why the rows of a run cannot be traced to an output, with the remedy.
      *
@@ -112,7 +124,7 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
             boolean persons = hasPersons(by, source);
             for (InputFile file : index.inputs(source.name())) {
                 Path path = Path.of(file.path());
-                InputFile then = new InputFile("", file.path(), file.bytes(), file.changed());
+                InputFile then = unnamed(file);
                 if ((persons || isProduced(path))
                         && !noted.contains(then)
                         && changed(file, path, erasures)) {

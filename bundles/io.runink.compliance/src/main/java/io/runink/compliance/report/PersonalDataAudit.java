@@ -6,8 +6,10 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
+import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.EarlierRuns;
+import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -17,6 +19,7 @@ import io.runink.service.compliance.PersonalDataReport;
 import io.runink.service.compliance.PersonalDataReport.ColumnRole;
 import io.runink.service.compliance.PersonalDataReport.MaskState;
 import io.runink.service.compliance.PersonalDataReport.PersonalDataColumn;
+import io.runink.service.compliance.PersonalDataReport.PossibleExposure;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowScan;
 import java.nio.file.Files;
@@ -24,6 +27,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,7 +68,8 @@ public record PersonalDataAudit(ServiceContext context) {
                 .sign(
                         "personal",
                         evidence ->
-                                new PersonalDataReport(columns, unmarked, all.missing(), evidence));
+                                new PersonalDataReport(
+                                        columns, unmarked, possible(all), all.missing(), evidence));
     }
 
     private static List<PersonalDataColumn> describe(List<PersonalColumn> columns) {
@@ -104,6 +110,7 @@ public record PersonalDataAudit(ServiceContext context) {
             }
         }
         faults.addAll(correlatable(written));
+        faults.addAll(disclosures(all));
         List<String> scanned = new ArrayList<>();
         Map<String, String> unsearched = new TreeMap<>();
         for (PipelineRun it : all.versions()) {
@@ -205,7 +212,7 @@ public record PersonalDataAudit(ServiceContext context) {
             }
             if (!DatasetFiles.of(files).isEmpty()) {
                 scanned.add(uri);
-                faults.addAll(scan(by, sink, files, uri));
+                faults.addAll(scan(by, sink, files, uri, unsearched));
             } else if (Files.notExists(Path.of(dataset.name()))
                     && !context.need(Barn.class).alone()) {
                 unsearched.put(uri, "this node cannot access it; another node may have it");
@@ -215,7 +222,7 @@ public record PersonalDataAudit(ServiceContext context) {
             String pattern = "file://" + all;
             if (all != null && !scanned.contains(pattern)) {
                 try {
-                    faults.addAll(scan(by, sink, all, pattern));
+                    faults.addAll(scan(by, sink, all, pattern, unsearched));
                     scanned.add(pattern);
                 } catch (RuninkException e) {
                     if (e.problems().getFirst().exit() == ExitStatus.REFUSED) {
@@ -230,7 +237,12 @@ public record PersonalDataAudit(ServiceContext context) {
         return faults;
     }
 
-    private List<MaskingFault> scan(PipelineRun by, Node.Sink sink, Path files, String dataset) {
+    private List<MaskingFault> scan(
+            PipelineRun by,
+            Node.Sink sink,
+            Path files,
+            String dataset,
+            Map<String, String> unsearched) {
         RowScan.Scan scan =
                 new RowScan.Scan(
                         by.run().herd(),
@@ -239,10 +251,11 @@ public record PersonalDataAudit(ServiceContext context) {
                         ROWS_MAX,
                         CARD);
         Map<String, Long> rows = new TreeMap<>();
-        context.need(RowScan.class)
-                .scan(context.caller(), scan)
-                .values()
-                .forEach(column -> rows.merge(column, 1L, Long::sum));
+        RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
+        if (!found.complete()) {
+            unsearched.put(dataset, "only its first " + ROWS_MAX + " rows were searched");
+        }
+        found.values().forEach(column -> rows.merge(column, 1L, Long::sum));
         return rows.entrySet().stream()
                 .map(it ->
                         new MaskingFault(
@@ -250,5 +263,51 @@ public record PersonalDataAudit(ServiceContext context) {
                                 it.getKey(),
                                 it.getValue() + " rows contain an unmasked card number"))
                 .toList();
+    }
+
+    /** Omits the columns that a dataset's label protects, which are undeclared ones. */
+    private List<MaskingFault> disclosures(VisiblePipelines all) {
+        HerdLabels labels = new HerdLabels(context, all);
+        Set<MaskingFault> faults = new LinkedHashSet<>();
+        for (PipelineRun by : all.versions()) {
+            labels.disclosures(by)
+                    .filter(it -> !it.kind().possible())
+                    .filter(it -> it.kind() != Disclosure.Kind.DATASET_LABEL)
+                    .forEach(it ->
+                            faults.add(
+                                    new MaskingFault(
+                                            by.dataset(context, it.node()).uri(),
+                                            it.column().name(),
+                                            "it " + it.problem())));
+        }
+        return List.copyOf(faults);
+    }
+
+    /** Returns one entry for each personal column that unknown code may copy to a dataset. */
+    private List<PossibleExposure> possible(VisiblePipelines all) {
+        HerdLabels labels = new HerdLabels(context, all);
+        Set<PossibleExposure> found = new LinkedHashSet<>();
+        for (PipelineRun by : all.versions()) {
+            Map<List<String>, List<String>> columns = new LinkedHashMap<>();
+            labels.disclosures(by)
+                    .filter(it -> it.kind().possible())
+                    .forEach(it ->
+                            columns.computeIfAbsent(
+                                            List.of(it.node().name(), it.from()),
+                                            _ -> new ArrayList<>())
+                                    .add(it.column().name()));
+            columns.forEach((key, names) -> {
+                DatasetName dataset = by.dataset(context, by.dag().node(key.getFirst()));
+                found.add(
+                        new PossibleExposure(
+                                by.run().herd(),
+                                by.run().scenario(),
+                                dataset.uri(),
+                                names.stream().distinct().toList(),
+                                key.getLast(),
+                                dataset));
+            });
+        }
+        return List.copyOf(found);
     }
 }

@@ -42,7 +42,8 @@ public record RetentionAudit(ServiceContext context) {
         for (PipelineRun by : all.versions()) {
             by.ends()
                     .forEach(node -> {
-                        Contract contract = by.contract(node);
+                        Contract contract =
+                                by.governing(node, "retention").orElse(by.contract(node));
                         String retention = PipelineRun.label(contract, "retention");
                         if (!retention.isEmpty()) {
                             DatasetName dataset = by.dataset(context, node);

@@ -137,8 +137,16 @@ final class SubjectTablesTest {
     @Test
     void aColumnThatOnlyHasTheNameOfTheKeyIsNotCompared() {
         assertThat(keys(run("select", Map.of(), "id", "passed on"))).hasSize(1);
-        assertThat(keys(run("rename", Map.of(), "room", "passed on"))).isEmpty();
-        assertThat(keys(run("derive", Map.of(), "id", "by derive: id + 1"))).isEmpty();
+        assertThat(
+                        keys(
+                                run(
+                                        "rename",
+                                        Map.of("id", List.of("room"), "room", List.of("room")),
+                                        "room",
+                                        "passed on")))
+                .isEmpty();
+        assertThat(keys(run("derive", Map.of("id", List.of("id + 1")), "id", "by derive: id + 1")))
+                .isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.runink.api.contract.Rule;
 import io.runink.api.contract.RuleClass;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PythonStep;
+import io.runink.api.flow.ColumnFlow;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.api.plugin.StepTrait;
 import io.runink.evolution.value.ContractField;
@@ -86,7 +87,7 @@ public final class StepRules {
             case RENAME -> renamed();
             case CAST -> cast();
             case DERIVE -> {
-                Set<String> computed = given().keySet();
+                Set<String> computed = ColumnFlow.assignments(plug).keySet();
                 yield keep(it -> !Rules.reads(it, computed));
             }
             case JOIN -> new JoinRules(inputs, values("kind")).rules();
@@ -142,31 +143,13 @@ public final class StepRules {
         return plug.parameters().getOrDefault(parameter, List.of());
     }
 
-    /** Returns the column assignments. The result can also contain ordinary parameters. */
-    private Map<String, String> given() {
-        Map<String, String> given = new TreeMap<>();
-        plug.parameters()
-                .forEach((key, values) -> {
-                    if (!key.equals("set") && values.size() == 1) {
-                        given.put(key, values.getFirst());
-                    }
-                });
-        for (String entry : values("set")) {
-            int equals = entry.indexOf('=');
-            if (equals > 0) {
-                given.put(entry.substring(0, equals).strip(), entry.substring(equals + 1).strip());
-            }
-        }
-        return given;
-    }
-
     /**
      * Retains the rules that the fill value satisfies. A required column has no nulls and retains
      * all its rules.
      */
     private List<Rule> filled() {
         List<Rule> rules = new ArrayList<>();
-        Map<String, String> given = given();
+        Map<String, String> given = ColumnFlow.assignments(plug);
         Set<String> changed = new HashSet<>();
         given.forEach((column, value) -> {
             ContractField place = ContractField.of(input, FieldPath.of(column)).orElse(null);
@@ -190,7 +173,7 @@ public final class StepRules {
 
     private List<Rule> renamed() {
         Map<String, String> names = new TreeMap<>();
-        given().forEach((now, old) -> names.put(old, now));
+        ColumnFlow.assignments(plug).forEach((now, old) -> names.put(old, now));
         return keep(it -> !Rules.kind(it, "cel") || !Rules.reads(it, names.keySet())).stream()
                 .map(it ->
                         Rules.reads(it, names.keySet())
@@ -204,7 +187,7 @@ public final class StepRules {
      * hold.
      */
     private List<Rule> cast() {
-        Map<String, String> types = given();
+        Map<String, String> types = ColumnFlow.assignments(plug);
         List<Rule> rules = new ArrayList<>();
         for (Rule rule : keep(_ -> true)) {
             if (!Rules.reads(rule, types.keySet())) {
@@ -240,27 +223,29 @@ public final class StepRules {
         if (!by.isEmpty() && !windows) {
             rules.add(Rules.unique(by));
         }
-        given().forEach((column, value) -> {
-            int open = value.indexOf('(');
-            if (open < 0 || !value.endsWith(")") || by.contains(column)) {
-                return;
-            }
-            String of = value.substring(open + 1, value.length() - 1).strip();
-            switch (value.substring(0, open).strip()) {
-                case "count", "count_distinct" -> {
-                    rules.add(Rules.required(column));
-                    rules.add(Rules.range(column, "at-least", "0"));
-                }
-                // The result is one of the input values.
-                case "min", "max", "first", "last" ->
-                        keep(it -> Rules.ofValues(it) && it.columns().equals(List.of(of))).stream()
-                                .map(it -> Rules.on(it, _ -> column))
-                                .forEach(rules::add);
-                default -> {
-                    // Nothing is derived for sums and averages.
-                }
-            }
-        });
+        ColumnFlow.assignments(plug)
+                .forEach((column, value) -> {
+                    int open = value.indexOf('(');
+                    if (open < 0 || !value.endsWith(")") || by.contains(column)) {
+                        return;
+                    }
+                    String of = value.substring(open + 1, value.length() - 1).strip();
+                    switch (value.substring(0, open).strip()) {
+                        case "count", "count_distinct" -> {
+                            rules.add(Rules.required(column));
+                            rules.add(Rules.range(column, "at-least", "0"));
+                        }
+                        // The result is one of the input values.
+                        case "min", "max", "first", "last" ->
+                                keep(it -> Rules.ofValues(it) && it.columns().equals(List.of(of)))
+                                        .stream()
+                                        .map(it -> Rules.on(it, _ -> column))
+                                        .forEach(rules::add);
+                        default -> {
+                            // Nothing is derived for sums and averages.
+                        }
+                    }
+                });
         return rules;
     }
 

@@ -3,6 +3,7 @@ package io.runink.lineage.index;
 import io.runink.api.lineage.DataFlow.Origin;
 import io.runink.api.lineage.DatasetName;
 import io.runink.json.Json;
+import io.runink.service.run.RunPurpose;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +24,6 @@ record FinalEvent(
         Job job,
         List<DatasetName> inputs,
         List<Output> outputs) {
-
-    /** The name of the temporary directories that test runs write to and then delete. */
-    private static final String SCRATCH = "/runink-scratch";
 
     record Job(String namespace, String name) {}
 
@@ -65,7 +63,10 @@ record FinalEvent(
 
     /** Returns the outputs with their lineage, whether or not they were published. */
     List<Made> all() {
-        return outputs.stream().filter(it -> !it.name().contains(SCRATCH)).map(this::made).toList();
+        return outputs.stream()
+                .filter(it -> !RunPurpose.scratch(it.name()))
+                .map(this::made)
+                .toList();
     }
 
     /**

@@ -57,6 +57,8 @@ public final class WorkspaceInitializer {
             reuse-slices = true
             # Sinks must mask @Pii columns or list them in reveal="…"; "clear" only warns.
             personal-data = "masked"
+            # Code that receives unmasked personal data needs an approval; "report" only lists it.
+            possible-exposures = "approve"
             """;
 
     private static final String ODCS_DEFAULT =

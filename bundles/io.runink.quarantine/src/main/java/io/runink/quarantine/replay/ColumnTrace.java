@@ -1,12 +1,10 @@
 package io.runink.quarantine.replay;
 
-import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.QueryLink;
-import io.runink.api.plugin.StepDescriptor;
-import io.runink.api.plugin.StepTrait;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLink;
 import io.runink.api.slice.RepairedColumn;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Determines which columns of a node certainly have the unchanged values of a source's columns.
@@ -23,12 +20,14 @@ import java.util.stream.Stream;
 final class ColumnTrace {
 
     private final RowFlow flow;
+    private final ColumnFlow columns;
     private final Node.Source source;
     private final Set<String> reached;
     private final Map<String, Map<String, RepairedColumn>> outputs = new HashMap<>();
 
     ColumnTrace(RowFlow flow, Node.Source source) {
         this.flow = flow;
+        this.columns = ColumnFlow.of(flow.dag(), flow::descriptor);
         this.source = source;
         this.reached = flow.reached(List.of(source.name()), _ -> true);
     }
@@ -100,62 +99,12 @@ final class ColumnTrace {
 
     /** Returns the input column whose values an output column has. */
     private Optional<String> copied(Node.Step step, String column) {
-        Optional<String> same = Optional.of(column);
-        return switch (step.work()) {
-            case Node.Work.Validate _ -> same;
-            case Node.Work.Mask mask -> same.filter(it -> !mask.columns().contains(it));
-            case Node.Work.Plug plug -> copied(step, plug, column);
-            case Node.Work.Call _, Node.Work.Decode _ -> Optional.empty();
-        };
-    }
-
-    private Optional<String> copied(Node.Step step, Node.Work.Plug plug, String column) {
         if (flow.rowWise().contains(step.name())) {
-            return QueryLink.of(plug).orElse(List.of()).stream()
-                    .filter(it -> it.to().equals(column) && it.kind() == QueryLink.Kind.IDENTITY)
-                    .map(QueryLink::from)
+            return columns.links(step, column).stream()
+                    .filter(ColumnLink::copies)
+                    .map(ColumnLink::from)
                     .findFirst();
         }
-        StepDescriptor descriptor = flow.descriptor(plug.step()).orElse(null);
-        Optional<String> same = Optional.of(column);
-        if (descriptor == null) {
-            return Optional.empty();
-        }
-        if (descriptor.has(StepTrait.PASSES_ROWS)) {
-            return same;
-        }
-        if (descriptor.has(StepTrait.MASKS)) {
-            Contract input = flow.dag().contract(step.input());
-            return same.filter(it -> input.field(it).filter(Field::sensitive).isEmpty())
-                    .filter(it -> !parameter(plug, "columns").contains(it));
-        }
-        if (!descriptor.has(StepTrait.COLUMNS_BY_SHAPE)
-                && !descriptor.has(StepTrait.FILLS_ABSENT)) {
-            return Optional.empty();
-        }
-        Optional<String> assigned = assigned(plug, column);
-        return switch (descriptor.shape()) {
-            case SELECT -> same;
-            case RENAME -> assigned.or(() -> same);
-            case SAME, CAST, DERIVE -> same.filter(_ -> assigned.isEmpty());
-            case JOIN -> same.filter(_ -> !parameter(plug, "kind").contains("full"));
-            case FLATTEN -> same.filter(it -> !parameter(plug, "column").contains(it));
-            case AGGREGATE, DECLARED -> Optional.empty();
-        };
-    }
-
-    private static List<String> parameter(Node.Work.Plug plug, String name) {
-        return plug.parameters().getOrDefault(name, List.of());
-    }
-
-    /** A step assigns a column with a parameter of its name, or with an entry of {@code set}. */
-    private static Optional<String> assigned(Node.Work.Plug plug, String column) {
-        return Stream.concat(
-                        parameter(plug, "set").stream()
-                                .map(it -> it.split("=", 2))
-                                .filter(it -> it.length == 2 && it[0].strip().equals(column))
-                                .map(it -> it[1].strip()),
-                        parameter(plug, column).stream())
-                .findFirst();
+        return columns.copied(step, column).filter(_ -> columns.mask(step, column).isEmpty());
     }
 }

@@ -5,6 +5,7 @@ import io.runink.api.contract.Field;
 import io.runink.api.contract.RuleClass;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
@@ -260,7 +261,7 @@ final class ExternalSource {
             contracts = List.of(before.dag().contract(sink.contract()));
         }
         for (Contract each : contracts) {
-            for (Field it : each.fields()) {
+            for (Field it : ColumnLabels.of(before.dag()).marked(node, each).fields()) {
                 if (it.sensitive() || it.jsonOf() != null || it.type().nested()) {
                     columns.remove(it.name());
                 }

@@ -6,6 +6,7 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PythonStep;
+import io.runink.api.flow.ColumnFlow;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.api.plugin.StepShape;
@@ -134,10 +135,7 @@ record RowFlow(Dag dag, Plugins plugins, Set<String> rowWise) {
     }
 
     Optional<StepDescriptor> descriptor(String name) {
-        return plugins.installed().stream()
-                .flatMap(it -> it.steps().stream())
-                .filter(it -> it.name().equals(name))
-                .findFirst();
+        return ColumnFlow.installed(plugins).apply(name);
     }
 
     /** Returns the given nodes and those reachable from them by matching edges. */

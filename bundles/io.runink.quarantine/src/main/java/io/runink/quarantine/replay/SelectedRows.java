@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Rule;
 import io.runink.api.contract.RuleClass;
 import io.runink.api.dag.Dag;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.slice.Repairs;
 import io.runink.quarantine.queue.RejectedRow;
 import io.runink.quarantine.queue.RejectingRun;
@@ -28,6 +29,7 @@ final class SelectedRows {
     private final @Nullable Corrections corrections;
     private final Set<String> assigned;
     private final Optional<Dag> dag;
+    private final Optional<ColumnLabels> labels;
     private final RowFlow flow;
     private final Map<String, Boolean> inNoOutput = new HashMap<>();
     private final SortedSet<Long> numbers = new TreeSet<>();
@@ -85,6 +87,7 @@ final class SelectedRows {
         this.corrections = corrections;
         this.assigned = assigned;
         this.dag = dag;
+        this.labels = this.dag.map(ColumnLabels::of);
     }
 
     private void resolved(RejectedRow row, RowResolutions.Resolution resolution) {
@@ -128,6 +131,7 @@ final class SelectedRows {
 
     private boolean masked(RejectedRow row, String column) {
         return dag.flatMap(it -> RejectingRun.contract(it, row))
+                .map(it -> labels.orElseThrow().marked(row.letter().step(), it))
                 .flatMap(it -> it.field(column))
                 .filter(it -> !it.sensitive() && it.jsonOf() == null && !it.type().nested())
                 .isEmpty();

@@ -7,7 +7,6 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
-import io.runink.api.contract.FieldPath;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
@@ -15,23 +14,24 @@ import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.evolution.Change;
-import io.runink.api.evolution.ContractComparer;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.DatasetLabel;
 import io.runink.api.herd.Herd;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunMonitor;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InheritedLabels;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractVersion;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +55,11 @@ public final class Admission {
     private final RecordedContracts contracts;
     private final HerdVersions versions;
     private final VersionRecorder recorder;
+    private final ExposingChanges changes;
     private final List<Problem> problems = new ArrayList<>();
+
+    /** The warnings that do not prevent the admission, even if policies exist. */
+    private final List<Problem> notices = new ArrayList<>();
 
     /** The versions that the next DAG must be compared with. */
     private final List<Contract> baselines = new ArrayList<>();
@@ -74,6 +78,7 @@ public final class Admission {
                         : dag.herd();
         this.contracts = new RecordedContracts(context, herd);
         this.versions = HerdVersions.of(image, herd);
+        this.changes = new ExposingChanges(context, contracts, versions);
         this.recorder = new VersionRecorder(contracts, versions);
     }
 
@@ -106,7 +111,7 @@ public final class Admission {
             boolean propose) {
         Admission admission = new Admission(context, dag, digest, propose);
         admission.evaluate(destination);
-        return admission.warnings();
+        return List.copyOf(admission.problems);
     }
 
     private void evaluate(Destination destination) {
@@ -114,15 +119,16 @@ public final class Admission {
         dag.contracts().stream().filter(it -> !it.inferred()).forEach(this::checkContract);
         // The approval of a contract may cover the scenario too, so contracts come first.
         if (problems.isEmpty() || context.ownerOnly()) {
-            checkScenario();
-            checkDatasets(destination);
+            Map<String, String> uris = destination.uris(context, dag, image.herds().get(herd));
+            checkScenario(exemptions(destination, uris));
+            checkDatasets(destination, uris);
             checkReplacement(destination.deployment());
         }
     }
 
     /** Returns the changes that would need an approval if policies existed. */
     public List<Problem> warnings() {
-        return List.copyOf(problems);
+        return Stream.concat(problems.stream(), notices.stream()).toList();
     }
 
     /** Records the baselines for later DAGs, if the caller may record contracts. */
@@ -185,7 +191,7 @@ public final class Admission {
             unreadable(subject, "version '" + last.version() + "'", contract);
             return;
         }
-        List<Change> exposing = exposing(previous.get(), contract);
+        List<Change> exposing = changes.of(previous.get(), contract);
         if (!exposing.isEmpty()) {
             weakened(subject, exposing, contract);
         }
@@ -195,19 +201,45 @@ public final class Admission {
         return contract.fields().stream().anyMatch(PersonalColumns::sensitive);
     }
 
-    private void checkScenario() {
+    /**
+     * Returns the exemptions that the DAG needs, and adds its datasets' labels to the baselines.
+     */
+    private Exemptions exemptions(Destination destination, Map<String, String> uris) {
+        ColumnFlow flow = ColumnFlow.of(dag, ColumnFlow.installed(context.need(Plugins.class)));
+        Herd its = destination.herd() != null ? destination.herd() : image.herds().get(herd);
+        List<DatasetLabel> labels =
+                new ArrayList<>(DatasetLabel.declaredBy(new ColumnLabels(flow), uris));
+        Optional<Contract> own = RecordedLabels.record(labels);
+        own.ifPresent(baselines::add);
+        RecordedLabels recorded = new RecordedLabels(contracts, versions, own);
+        labels.addAll(recorded.all());
+        if (!recorded.unreadable().isEmpty()) {
+            notices.add(
+                    ServiceError.CONTRACT_UNKNOWN.problem(
+                            "the labels of some datasets were not checked: no node stores '"
+                                    + recorded.unreadable().getFirst()
+                                    + "'",
+                            "start all nodes, or compile the herd's scenarios again"));
+        }
+        return Exemptions.neededBy(
+                dag,
+                InheritedLabels.of(flow, uris, labels),
+                its != null && its.approvesPossibleExposures());
+    }
+
+    private void checkScenario(Exemptions exemptions) {
         List<Deployment> deployed =
                 deployments().filter(it -> it.scenario().equals(dag.scenario())).toList();
         boolean admitted = deployed.stream().anyMatch(it -> it.dagDigest().equals(digest));
         checkMasks(
-                SinkMasks.ofScenario(dag),
+                SinkMasks.ofScenario(dag).with(exemptions),
                 "scenario '" + dag.scenario() + "'",
                 deployed.stream().findFirst().filter(_ -> !admitted),
                 admitted);
     }
 
     /** The masks of a dataset bind every scenario that writes it. */
-    private void checkDatasets(Destination destination) {
+    private void checkDatasets(Destination destination, Map<String, String> uris) {
         String workspace = context.workspace().root().toString();
         Herd stored = image.herds().get(herd);
         boolean admitted =
@@ -215,7 +247,7 @@ public final class Admission {
                         .filter(it ->
                                 it.dagDigest().equals(digest) && it.workspace().equals(workspace))
                         .anyMatch(it -> destination.isThatOf(it, context, dag, stored));
-        for (SinkMasks masks : SinkMasks.ofDatasets(dag, destination.uris(context, dag, stored))) {
+        for (SinkMasks masks : SinkMasks.ofDatasets(dag, uris)) {
             String subject = "the dataset of sink '" + String.join("', '", masks.sinkNames()) + "'";
             checkMasks(masks, subject, Optional.empty(), admitted);
         }
@@ -265,7 +297,7 @@ public final class Admission {
         if (!covered && problems.isEmpty() && (previous.isEmpty() || !before.isEmpty())) {
             List<ContractVersion> approved = versions.approvedSince(dag.contracts(), since);
             List<Change> exposing =
-                    previous.isEmpty() ? List.of() : exposing(masks, before, next, approved);
+                    previous.isEmpty() ? List.of() : changes.of(masks, before, next, approved);
             // Unreadable masks may protect columns that no approval covers.
             boolean unknown =
                     previous.isEmpty()
@@ -283,6 +315,28 @@ public final class Admission {
                 }
             }
         }
+        checkExemptions(masks.exemptions().missingFrom(before), subject, next, admitted);
+    }
+
+    /**
+     * Unlike a weakened mask, a disclosure needs an approval even in a scenario's first version.
+     */
+    private void checkExemptions(
+            List<String> missing, String subject, Contract next, boolean admitted) {
+        if (!missing.isEmpty()) {
+            if (admitted) {
+                return;
+            }
+            if (problems.isEmpty()) {
+                problems.add(
+                        ServiceError.APPROVAL_MISSING.problem(
+                                subject
+                                        + " exposes personal data: "
+                                        + String.join(", and ", missing),
+                                Approvals.propose(context, herd, versions, next, proposing)
+                                        + ", or mask the values earlier or more strongly"));
+            }
+        }
         baselines.add(next);
     }
 
@@ -294,29 +348,6 @@ public final class Admission {
         String id = SinkMasks.ofScenario(dag).id();
         return !versions.approvedSince(id, since).isEmpty()
                 && baselines.stream().anyMatch(it -> it.id().equals(id));
-    }
-
-    private List<Change> exposing(
-            SinkMasks masks, List<Field> before, Contract next, List<ContractVersion> approved) {
-        Map<String, Field> allowed = new HashMap<>();
-        Map<String, Set<String>> covered = new HashMap<>();
-        for (ContractVersion version : approved) {
-            Map<String, Field> columns = exposedBy(version);
-            allowed.putAll(columns);
-            covered.computeIfAbsent(version.id(), _ -> new HashSet<>()).addAll(columns.keySet());
-        }
-        allowed.keySet().removeAll(masks.ambiguous(covered));
-        List<Field> references = new ArrayList<>();
-        for (Field field : next.fields()) {
-            Field reference = masks.reference(field, before);
-            Field limit = allowed.get(SinkMasks.column(field));
-            references.add(limit == null ? reference : SinkMasks.lowered(reference, limit));
-        }
-        return exposing(masks.contract(next.version(), references), next);
-    }
-
-    private List<Change> exposing(Contract before, Contract after) {
-        return context.need(ContractComparer.class).compare(before, after).exposing();
     }
 
     private Stream<Deployment> deployments() {
@@ -334,36 +365,6 @@ public final class Admission {
         return context.compiler().open(deployed, jar) instanceof Outcome.Done<DagArchive> done
                 ? Optional.of(SinkMasks.ofScenario(done.value().dag()).after(List.of()))
                 : Optional.empty();
-    }
-
-    /**
-     * Returns the columns that an approval covers, by their names and source names. There are none
-     * if the version before it cannot be read.
-     */
-    private Map<String, Field> exposedBy(ContractVersion approved) {
-        List<ContractVersion> history = versions.history(approved.id());
-        Optional<Contract> version = contracts.find(approved);
-        int index = history.indexOf(approved);
-        if (version.isEmpty() || index == 0) {
-            return Map.of();
-        }
-        Contract contract = version.get();
-        List<Field> fields =
-                contracts
-                        .find(history.get(index - 1))
-                        .map(previous ->
-                                exposing(previous, contract).stream()
-                                        .filter(it -> it.kind() != Change.Kind.DESCRIPTION)
-                                        .map(it -> FieldPath.parse(it.subject()).column())
-                                        .flatMap(it -> contract.field(it).stream())
-                                        .toList())
-                        .orElse(List.of());
-        Map<String, Field> columns = new HashMap<>();
-        for (Field field : fields) {
-            columns.put(field.name(), field);
-            SinkMasks.sourceColumns(contract, field).forEach(it -> columns.put(it, field));
-        }
-        return columns;
     }
 
     private void weakened(String subject, List<Change> exposing, Contract contract) {

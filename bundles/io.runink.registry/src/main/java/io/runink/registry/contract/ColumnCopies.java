@@ -1,10 +1,11 @@
 package io.runink.registry.contract;
 
-import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLink;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,13 +19,15 @@ import java.util.Set;
 final class ColumnCopies {
 
     private final Dag dag;
+    private final ColumnFlow flow;
 
     /** By node, column and original column: the mask that the copy of the original has. */
     private final Map<String, Map<String, Map<String, Field>>> held = new HashMap<>();
 
     private final Map<String, Set<String>> restored = new HashMap<>();
 
-    ColumnCopies(Dag dag) {
+    ColumnCopies(Dag dag, ColumnFlow flow) {
+        this.flow = flow;
         this.dag = dag;
     }
 
@@ -107,11 +110,16 @@ final class ColumnCopies {
 
     private Map<String, Field> produced(
             Node.Step step, Field field, Map<String, Map<String, Field>> in) {
-        Contract input = dag.contract(step.input());
+        List<ColumnLink> links = flow.links(step, field.name());
         Map<String, Field> originals = new HashMap<>();
-        ColumnInputs.of(step, input, field)
-                .orElseGet(() -> assumed(field, in))
-                .forEach(it -> merge(in.getOrDefault(it, Map.of()), originals));
+        List<String> inputs =
+                links.stream().anyMatch(ColumnLink::opaque)
+                        ? assumed(field, in)
+                        : links.stream()
+                                .filter(it -> it.kind() != ColumnLink.Kind.INDIRECT)
+                                .map(ColumnLink::from)
+                                .toList();
+        inputs.forEach(it -> merge(in.getOrDefault(it, Map.of()), originals));
         if (originals.isEmpty() || !in.containsKey(field.name())) {
             own(field).forEach(originals::putIfAbsent);
         }

@@ -6,6 +6,8 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnFlow;
+import io.runink.api.flow.ColumnLink;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -76,17 +78,13 @@ public final class PersonalColumns {
                             !Collections.disjoint(read, SinkMasks.sourceColumns(contract, it)))
                     .forEach(it -> hidden.add(it.name()));
         }
+        ColumnFlow flow = ColumnFlow.of(dag);
         for (Node.Step step : dag.nodes(Node.Step.class).toList()) {
-            List<String> received =
-                    dag.edges().stream()
-                            .filter(it -> it.to().equals(step.name()) && !it.contract().isEmpty())
-                            .flatMap(it -> dag.contract(it.contract()).fields().stream())
-                            .map(Field::name)
-                            .toList();
             for (Field field : dag.contract(step.output()).fields()) {
-                List<String> inputs =
-                        ColumnInputs.of(step, dag.contract(step.input()), field).orElse(received);
-                if (!Collections.disjoint(hidden, inputs)) {
+                if (flow.links(step, field.name()).stream()
+                        .anyMatch(it ->
+                                it.kind() != ColumnLink.Kind.INDIRECT
+                                        && hidden.contains(it.from()))) {
                     hidden.add(field.name());
                 }
             }

@@ -8,6 +8,7 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.flow.ColumnFlow;
 import io.runink.service.registry.ContractVersion;
 import io.runink.spi.connector.ColumnNames;
 import java.util.ArrayList;
@@ -51,7 +52,9 @@ final class SinkMasks {
     /** By node and column: every column seen up to that node, with the mask applied to it. */
     private final Map<String, Map<String, Field>> upstream;
 
+    private final ColumnFlow flow;
     private final ColumnCopies copies;
+    private Exemptions exemptions = Exemptions.NONE;
 
     private final String id;
 
@@ -61,7 +64,8 @@ final class SinkMasks {
     private SinkMasks(Dag dag, String id) {
         this.dag = dag;
         this.id = ContractVersion.MASKS_PREFIX + id;
-        this.copies = new ColumnCopies(dag);
+        this.flow = ColumnFlow.of(dag);
+        this.copies = new ColumnCopies(dag, flow);
         this.upstream = new HashMap<>();
         Set<Reading> readings = Reading.all(dag);
         dag.nodes().forEach(it -> upstream.put(it.name(), columns(it, readings)));
@@ -71,6 +75,7 @@ final class SinkMasks {
     private SinkMasks(SinkMasks analyzed, String id) {
         this.dag = analyzed.dag;
         this.id = ContractVersion.MASKS_PREFIX + id;
+        this.flow = analyzed.flow;
         this.copies = analyzed.copies;
         this.upstream = analyzed.upstream;
     }
@@ -117,6 +122,16 @@ final class SinkMasks {
             }
         }
         return List.copyOf(all.values());
+    }
+
+    /** Adds the exemptions that the scenario needs, so that they are recorded with its masks. */
+    SinkMasks with(Exemptions needed) {
+        exemptions = needed;
+        return this;
+    }
+
+    Exemptions exemptions() {
+        return exemptions;
     }
 
     /** The ID of the contract. */
@@ -167,7 +182,7 @@ final class SinkMasks {
                 .filter(it -> it.masking() != null)
                 .forEach(it -> tracked.add(it.name()));
         if (tracked.isEmpty()) {
-            return List.of();
+            return exemptions.columns();
         }
         tracked.addAll(derived());
         SortedMap<String, Field> all = new TreeMap<>();
@@ -176,6 +191,7 @@ final class SinkMasks {
                         .filter(it -> tracked.contains(it.name()))
                         .map(it -> masked(prefix + it.name(), it, it.masking(), it.maskTo()))
                         .forEach(it -> all.merge(it.name(), it, SinkMasks::weaker)));
+        exemptions.columns().forEach(it -> all.put(it.name(), it));
         before.forEach(it -> all.putIfAbsent(it.name(), it));
         return List.copyOf(all.values());
     }
@@ -261,7 +277,7 @@ final class SinkMasks {
     }
 
     /** The replaced characters would make a name a path into a nested column. */
-    private static String flat(String name) {
+    static String flat(String name) {
         return name.replaceAll("[.\\[{/]", "_");
     }
 
@@ -315,39 +331,20 @@ final class SinkMasks {
         }
     }
 
-    /**
-     * Returns the columns that a step masks, without a method if none is specified. Follows the
-     * rules of the step {@code mask} in docs/reference/steps.md.
-     */
+    /** Returns the columns that a step masks, without a method if none is specified. */
     private List<Field> masks(Node.Step step) {
-        Contract input = dag.contract(step.input());
         List<Field> fields = new ArrayList<>();
-        Map<String, List<String>> parameters = Map.of();
-        if (step.work() instanceof Node.Work.Mask(List<String> names)) {
-            names.forEach(it -> dag.contract(step.output()).field(it).ifPresent(fields::add));
-        } else if (step.work() instanceof Node.Work.Plug plug && plug.step().equals("mask")) {
-            parameters = plug.parameters();
-            // An empty list means that every column is already masked.
-            List<String> names = parameters.get("columns");
-            input.fields().stream()
-                    .filter(it -> names == null ? it.sensitive() : names.contains(it.name()))
-                    .forEach(fields::add);
+        for (Field field : dag.contract(step.input()).fields()) {
+            flow.mask(step, field.name())
+                    .map(it ->
+                            masked(
+                                    field.name(),
+                                    field,
+                                    it.specified() ? it.method() : null,
+                                    it.precision()))
+                    .ifPresent(fields::add);
         }
-        Optional<String> to = first(parameters, "to");
-        Optional<String> key = first(parameters, "key");
-        Optional<Masking> stated =
-                first(parameters, "with")
-                        .flatMap(Masking::parse)
-                        .or(() -> key.map(_ -> Masking.PSEUDONYM))
-                        .or(() -> to.map(_ -> Masking.GENERALIZE));
-        return fields.stream()
-                .map(it ->
-                        masked(
-                                it.name(),
-                                it,
-                                stated.orElse(it.masking()),
-                                stated.isPresent() ? to.orElse(null) : it.maskTo()))
-                .toList();
+        return fields;
     }
 
     /** Returns a column after a mask. Without a method, only an unmasked column is redacted. */
@@ -356,10 +353,6 @@ final class SinkMasks {
             return old.masking() != null ? old : masked(mask.name(), mask, Masking.REDACT, null);
         }
         return STRONGEST_FIRST.compare(old, mask) < 0 ? old : mask;
-    }
-
-    private static Optional<String> first(Map<String, List<String>> parameters, String name) {
-        return parameters.getOrDefault(name, List.of()).stream().findFirst();
     }
 
     static Field weaker(Field one, Field other) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.runink.api.contract.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.slice.batch.RowSchema;
 import io.runink.slice.batch.TextRows;
 import io.runink.slice.pipeline.Counters;
@@ -76,8 +77,9 @@ public final class Rejector {
             @Nullable QualityReport report,
             boolean unread) {
         this.step = counters.node();
-        this.masked = new MaskedRow(dag, contract);
-        this.sensitive = SensitiveColumns.anyOf(dag, contract);
+        Contract marked = ColumnLabels.of(dag).marked(step, contract);
+        this.masked = new MaskedRow(dag, marked);
+        this.sensitive = SensitiveColumns.anyOf(dag, marked);
         this.counters = counters;
         this.allocator = allocator;
         this.target = target;

@@ -8,6 +8,7 @@ import io.runink.api.contract.Rule;
 import io.runink.api.dag.Dag;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.slice.deadletter.SensitiveColumns;
 import io.runink.slice.error.Failures;
 import io.runink.slice.error.SliceError;
@@ -30,7 +31,7 @@ public final class DatasetRules {
             Dag dag, String node, Contract contract, List<BoundRule> rules, QualityReport report) {
         this.dag = dag;
         this.node = node;
-        this.fields = contract.fields();
+        this.fields = ColumnLabels.of(dag).marked(node, contract).fields();
         this.rules = rules.stream().filter(RulePhases::dataset).toList();
         this.report = report;
     }

@@ -61,7 +61,7 @@ final class ComplianceRoutes {
                                     PersonalDataReport.class),
                     // These two use POST because a person's key must not appear in a URL.
                     ERASURES.post("compliance/find", "findPerson", "Find a person's data")
-                            .accepts("herd", "column", "person=key*")
+                            .accepts("herd", "column", "subjects", "person=key*")
                             .calls(
                                     RUN_START,
                                     ErasureService::find,
@@ -71,7 +71,13 @@ final class ComplianceRoutes {
                                     "compliance/erase",
                                     "planErasure",
                                     "Plan, request or certify the erasure of a person's data")
-                            .accepts("certify", "request", "herd", "column", "person=key*")
+                            .accepts(
+                                    "certify",
+                                    "request",
+                                    "herd",
+                                    "column",
+                                    "subjects",
+                                    "person=key*")
                             .calls(
                                     RUN_START,
                                     ErasureService::plan,

@@ -1,0 +1,296 @@
+package io.runink.api.flow;
+
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
+import io.runink.api.contract.Field;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLink.Kind;
+import io.runink.api.flow.ColumnOrigin.Basis;
+import io.runink.api.flow.ColumnOrigin.Change;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Labels every column of a pipeline with its origins and their protection. A label follows the
+ * values, so renaming a column or declaring another contract does not remove it. Labels are
+ * computed on demand. Not thread-safe.
+ */
+public final class ColumnLabels {
+
+    private final ColumnFlow flow;
+    private final Map<String, Map<String, List<ColumnOrigin>>> byNode = new HashMap<>();
+    private final Map<String, Map<String, Field>> inherited;
+
+    /** Equal origins are one object, so that a wide table's can be compared by identity. */
+    private final Map<ColumnOrigin, ColumnOrigin> interned = new HashMap<>();
+
+    /** Creates labels from the contracts of the pipeline alone. */
+    public ColumnLabels(ColumnFlow flow) {
+        this(flow, Map.of());
+    }
+
+    /**
+     * Creates labels that include those of the datasets that the pipeline reads.
+     *
+     * @param inherited by source and column, the columns that a {@link DatasetLabel} protects more
+     *     than their contract does, each with that protection
+     */
+    public ColumnLabels(ColumnFlow flow, Map<String, Map<String, Field>> inherited) {
+        this.flow = flow;
+        this.inherited = Map.copyOf(inherited);
+    }
+
+    /** Creates labels that treat third-party steps as unknown code. */
+    public static ColumnLabels of(Dag dag) {
+        return new ColumnLabels(ColumnFlow.of(dag));
+    }
+
+    public ColumnFlow flow() {
+        return flow;
+    }
+
+    /**
+     * Returns the origins of a column that a node emits or writes. To limit their number, unknown
+     * code passes on a column without personal data only under its own name.
+     */
+    public List<ColumnOrigin> origins(Node node, String column) {
+        if (!byNode.containsKey(node.name())) {
+            flow.upstream(node).forEach(this::label);
+            label(node);
+        }
+        return byNode.getOrDefault(node.name(), Map.of()).getOrDefault(column, List.of());
+    }
+
+    /** Returns the contract that declares an origin's column. */
+    public Contract contract(ColumnOrigin origin) {
+        return flow.output(flow.node(origin.node()).orElseThrow());
+    }
+
+    /** Returns whether a column that a node emits or writes has unmasked personal data. */
+    public boolean exposed(Node node, String column) {
+        return origins(node, column).stream().anyMatch(ColumnOrigin::exposed);
+    }
+
+    /**
+     * Returns an input or output contract of a node, with a mark on every column that has unmasked
+     * personal data there. Rejected rows and messages must hide these columns.
+     */
+    public Contract marked(String node, Contract contract) {
+        List<Node> producers =
+                flow.node(node).filter(it -> !(it instanceof Node.Dlq) && anyPersonal(it)).stream()
+                        .flatMap(it -> Stream.concat(Stream.of(it), flow.inputs(it).stream()))
+                        .filter(it -> flow.output(it).name().equals(contract.name()))
+                        .toList();
+        List<Field> fields = new ArrayList<>();
+        for (Field it : contract.fields()) {
+            boolean inherits =
+                    !personal(it) && producers.stream().anyMatch(from -> exposed(from, it.name()));
+            fields.add(
+                    inherits
+                            ? new Field(
+                                    it.name(),
+                                    it.component(),
+                                    it.type(),
+                                    true,
+                                    null,
+                                    it.jsonOf(),
+                                    it.reveal(),
+                                    it.missing(),
+                                    null,
+                                    it.sourceName(),
+                                    null,
+                                    it.was())
+                            : it);
+        }
+        return new Contract(
+                contract.name(),
+                contract.id(),
+                contract.version(),
+                contract.owner(),
+                contract.javaClass(),
+                fields,
+                contract.rules(),
+                contract.decodes(),
+                contract.validates(),
+                contract.masks(),
+                contract.key(),
+                contract.labels());
+    }
+
+    /**
+     * Returns the contracts whose legal hold and retention period apply to the rows of a node, the
+     * nearest first. An inferred contract has no labels, so those of all earlier contracts apply.
+     */
+    public List<Contract> governing(Node node) {
+        Contract own = flow.output(node);
+        Stream<Node> before =
+                own.inferred() ? flow.upstream(node).reversed().stream() : Stream.empty();
+        return Stream.concat(Stream.of(own), before.map(flow::output)).distinct().toList();
+    }
+
+    /** Returns whether an origin is a column that its contract lists in {@code subject-key}. */
+    public boolean subjectKey(ColumnOrigin origin) {
+        Map<String, String> labels = contract(origin).labels();
+        String keys = labels.getOrDefault("subjectKey", labels.getOrDefault("subject-key", ""));
+        Field field = origin.field();
+        return Stream.of(keys.split("[,\\s]+", -1))
+                .map(ColumnLabels::fold)
+                .anyMatch(it ->
+                        it.equals(fold(field.name()))
+                                || (field.sourceName() != null
+                                        && it.equals(fold(field.sourceName()))));
+    }
+
+    /** Normalizes a name as sources do: without case, spaces, hyphens and underscores. */
+    static String fold(String name) {
+        StringBuilder folded = new StringBuilder(name.length());
+        name.codePoints()
+                .filter(it -> it != '_' && it != '-' && Character.getType(it) != Character.FORMAT)
+                .filter(it -> !Character.isWhitespace(it) && !Character.isSpaceChar(it))
+                .forEach(folded::appendCodePoint);
+        return folded.toString().toLowerCase(Locale.ROOT);
+    }
+
+    /** Spares most pipelines the analysis. */
+    private boolean anyPersonal(Node node) {
+        return !inherited.isEmpty()
+                || flow.upstream(node).stream()
+                        .flatMap(it -> flow.output(it).fields().stream())
+                        .anyMatch(this::personal);
+    }
+
+    private boolean personal(Field field) {
+        return personal(field, new HashSet<>());
+    }
+
+    private boolean personal(Field field, Set<String> seen) {
+        String json = field.jsonOf();
+        return field.sensitive()
+                || personal(field.type(), seen)
+                || (json != null
+                        && seen.add(json)
+                        && flow.contracts().stream()
+                                .filter(it -> it.name().equals(json))
+                                .flatMap(it -> it.fields().stream())
+                                .anyMatch(it -> personal(it, seen)));
+    }
+
+    private boolean personal(DataType type, Set<String> seen) {
+        DataType element = type.element();
+        return (element != null && personal(element, seen))
+                || type.fields().stream().anyMatch(it -> personal(it, seen));
+    }
+
+    private void label(Node node) {
+        if (!byNode.containsKey(node.name())) {
+            Map<String, List<ColumnOrigin>> columns = new HashMap<>();
+            List<Node> inputs = flow.inputs(node);
+            flow.output(node)
+                    .fields()
+                    .forEach(it -> columns.put(it.name(), label(node, inputs, it)));
+            byNode.put(node.name(), columns);
+        }
+    }
+
+    private List<ColumnOrigin> label(Node node, List<Node> inputs, Field field) {
+        Field required = inherited.getOrDefault(node.name(), Map.of()).get(field.name());
+        if (required != null) {
+            Set<Change> changes = Set.of(Change.INHERITED);
+            return List.of(
+                    new ColumnOrigin(
+                            node.name(), required, true, Basis.TRACED, List.of(), changes));
+        }
+        Set<ColumnOrigin> all = new LinkedHashSet<>();
+        Set<ColumnOrigin> followed = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (ColumnLink link : flow.links(node, field.name())) {
+            if (link.kind() != Kind.INDIRECT && link.input() < inputs.size()) {
+                List<ColumnOrigin> origins = origins(inputs.get(link.input()), link.from());
+                // After unknown code, every column has the same assumed origins.
+                boolean other =
+                        link.kind() == Kind.UNKNOWN
+                                && link.input() == 0
+                                && !link.from().equals(field.name());
+                for (ColumnOrigin origin : origins) {
+                    if (carries(link, origin, field) && (!other || followed.add(origin))) {
+                        all.add(follow(node, link, origin, field));
+                    }
+                }
+            }
+        }
+        if (inputs.isEmpty()
+                || (personal(field) && all.stream().noneMatch(it -> explains(it, field)))) {
+            all.add(
+                    new ColumnOrigin(
+                            node.name(),
+                            field,
+                            personal(field),
+                            Basis.TRACED,
+                            commonMasks(all),
+                            Set.of()));
+        }
+        Optional<AppliedMask> mask = flow.mask(node, field.name());
+        return all.stream()
+                .map(it -> mask.isPresent() ? it.with(mask.get()) : it)
+                .distinct()
+                .map(it -> interned.computeIfAbsent(it, Function.identity()))
+                .toList();
+    }
+
+    private static boolean carries(ColumnLink link, ColumnOrigin origin, Field to) {
+        // The contract of decoded JSON marks its members itself.
+        return link.kind() == Kind.DECODED
+                ? origin.field().sensitive()
+                : link.kind() != Kind.UNKNOWN || origin.personal() || link.from().equals(to.name());
+    }
+
+    private ColumnOrigin follow(Node node, ColumnLink link, ColumnOrigin origin, Field to) {
+        Basis own =
+                link.kind() == Kind.EQUATED
+                        ? Basis.EQUATED
+                        : link.opaque() && !link.from().equals(to.name())
+                                ? Basis.ASSUMED
+                                : Basis.TRACED;
+        Basis basis = Collections.max(List.of(own, origin.basis()));
+        ColumnOrigin next =
+                origin.with(basis == Basis.ASSUMED && to.sensitive() ? Basis.MARKED : basis);
+        if (!link.copies() && link.kind() != Kind.EQUATED) {
+            next = next.with(Change.COMPUTED);
+        }
+        if (link.kind() == Kind.UNKNOWN && own == Basis.ASSUMED) {
+            next = next.with(Change.UNANALYZED);
+        }
+        if (flow.changesRow(node, link)) {
+            next = next.with(Change.MOVED);
+        }
+        return "none".equals(flow.output(node).labels().get("personal-data"))
+                ? next.with(Change.EXEMPTED)
+                : next;
+    }
+
+    /** Returns whether an origin accounts for a column's marks, so that they are not new. */
+    private static boolean explains(ColumnOrigin origin, Field field) {
+        return origin.basis() == Basis.TRACED
+                && origin.personal()
+                && (!field.sensitive() || origin.field().sensitive())
+                && (field.masking() == null || origin.field().masking() != null);
+    }
+
+    /** A newly marked column is as well masked as the least protected of its origins. */
+    private static List<AppliedMask> commonMasks(Set<ColumnOrigin> origins) {
+        List<ColumnOrigin> traced =
+                origins.stream().filter(it -> it.basis() == Basis.TRACED).toList();
+        return ColumnOrigin.weakestMask(traced.isEmpty() ? origins : traced).stream().toList();
+    }
+}

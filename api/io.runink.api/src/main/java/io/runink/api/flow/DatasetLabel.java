@@ -1,0 +1,133 @@
+package io.runink.api.flow;
+
+import static io.runink.api.flow.ColumnLabels.fold;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.evolution.Exposure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The protection of a column of a dataset. It binds every reader, whichever contract it uses.
+ *
+ * @param uri the absolute URI of the dataset
+ * @param part the sheet, table or other part of a file; empty if none is specified
+ * @param column the column's name in the dataset, in lowercase and without separators
+ * @param contract the ID of the contract that declares the protection
+ * @param field the column of that contract
+ */
+public record DatasetLabel(String uri, String part, String column, String contract, Field field) {
+
+    /** The options that select one of several datasets at the same URI. */
+    private static final List<String> PARTS = List.of("sheet", "table", "rows", "stream");
+
+    /**
+     * Returns the labels of the columns that a pipeline reads as personal, or writes unmasked.
+     *
+     * @param uris the absolute URIs of the sources and sinks, by node
+     */
+    public static List<DatasetLabel> declaredBy(ColumnLabels labels, Map<String, String> uris) {
+        List<DatasetLabel> all = new ArrayList<>();
+        for (Node node : labels.flow().nodes()) {
+            String uri = uris.get(node.name());
+            if (uri == null || !identified(node, uri)) {
+                continue;
+            }
+            for (Field column : labels.flow().output(node).fields()) {
+                String name = node instanceof Node.Source ? sourceName(column) : column.name();
+                labels.origins(node, column.name()).stream()
+                        .filter(it -> it.exposed() && it.field().sensitive())
+                        .filter(it -> it.basis() != ColumnOrigin.Basis.MARKED)
+                        .map(it ->
+                                new DatasetLabel(
+                                        uri,
+                                        part(node),
+                                        fold(name),
+                                        labels.contract(it).id(),
+                                        it.field()))
+                        .distinct()
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    /** The URI of a query, task or program does not identify the data that it returns. */
+    public static boolean identified(Node node, String uri) {
+        boolean stored =
+                DatasetUri.parse(uri).filter(it -> it.discards() || it.program()).isEmpty();
+        return switch (node) {
+            case Node.Source it ->
+                    stored && !it.options().containsKey("query") && TaskNode.of(it).isEmpty();
+            case Node.Sink _ -> stored;
+            case Node.Step _, Node.Dlq _ -> false;
+        };
+    }
+
+    /** Returns the columns of a source's contract, by the {@link #column} that each can read. */
+    public static Map<String, List<Field>> readers(Contract contract) {
+        Map<String, List<Field>> all = new HashMap<>();
+        // A source falls back to a column's own name, unless another column reads that name.
+        all.putAll(contract.fields().stream().collect(groupingBy(it -> fold(it.name()))));
+        all.putAll(contract.fields().stream().collect(groupingBy(it -> fold(sourceName(it)))));
+        return all;
+    }
+
+    /**
+     * Returns whether it binds a source, if their URIs overlap. A contract is not bound by its own
+     * labels, because its versions are compared.
+     */
+    public boolean binds(Node.Source source, Contract reader) {
+        return !contract.equals(reader.id())
+                && (part.isEmpty() || part(source).isEmpty() || part.equals(part(source)));
+    }
+
+    /** Returns a column that has both its own protection and this one. */
+    public Field applyTo(Field read) {
+        Field required = protect(read, field);
+        boolean weaker =
+                !read.sensitive()
+                        || (field.masking() != null
+                                && !Exposure.of(required, protect(read, read)).isEmpty());
+        return weaker ? required : read;
+    }
+
+    private static Field protect(Field column, Field like) {
+        return new Field(
+                column.name(),
+                column.component(),
+                column.type(),
+                true,
+                like.masking(),
+                column.jsonOf(),
+                like.reveal(),
+                column.missing(),
+                like.maskKey(),
+                column.sourceName(),
+                like.maskTo(),
+                column.was());
+    }
+
+    private static String sourceName(Field field) {
+        return Objects.requireNonNullElse(field.sourceName(), field.name());
+    }
+
+    private static String part(Node node) {
+        Map<String, List<String>> options =
+                node instanceof Node.Source source ? source.options() : Map.of();
+        Optional<String> first =
+                PARTS.stream()
+                        .flatMap(it -> options.getOrDefault(it, List.of()).stream())
+                        .findFirst();
+        return first.orElse("");
+    }
+}

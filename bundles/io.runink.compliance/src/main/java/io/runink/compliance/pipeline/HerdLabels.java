@@ -1,0 +1,55 @@
+package io.runink.compliance.pipeline;
+
+import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnOrigin.Change;
+import io.runink.api.flow.DatasetLabel;
+import io.runink.api.flow.Disclosure;
+import io.runink.service.context.InheritedLabels;
+import io.runink.service.context.ServiceContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Labels the columns of runs, including what the latest pipelines of their herd declare. */
+public final class HerdLabels {
+
+    private final ServiceContext context;
+    private final Map<String, List<DatasetLabel>> byHerd = new HashMap<>();
+    private final Map<String, ColumnLabels> byRun = new HashMap<>();
+
+    public HerdLabels(ServiceContext context, VisiblePipelines all) {
+        this.context = context;
+        for (PipelineRun by : all.list()) {
+            byHerd.computeIfAbsent(by.run().herd(), _ -> new ArrayList<>())
+                    .addAll(DatasetLabel.declaredBy(by.columns(context), uris(by)));
+        }
+    }
+
+    public ColumnLabels of(PipelineRun by) {
+        List<DatasetLabel> known = byHerd.getOrDefault(by.run().herd(), List.of());
+        return byRun.computeIfAbsent(
+                by.run().run(),
+                _ -> InheritedLabels.of(by.columns(context).flow(), uris(by), known));
+    }
+
+    /** Returns the disclosures in the outputs that remain of a run. */
+    public Stream<Disclosure> disclosures(PipelineRun by) {
+        return by.remainingSinks(context).stream()
+                .flatMap(it -> Disclosure.of(of(by), it).stream());
+    }
+
+    /** Returns whether a source has personal data that its contract does not mark. */
+    public boolean undeclared(PipelineRun by, Node.Source source) {
+        return by.contract(source).fields().stream()
+                .flatMap(it -> of(by).origins(source, it.name()).stream())
+                .anyMatch(it -> it.has(Change.INHERITED));
+    }
+
+    private Map<String, String> uris(PipelineRun by) {
+        return by.ends().collect(Collectors.toMap(Node::name, it -> by.absolute(context, it)));
+    }
+}

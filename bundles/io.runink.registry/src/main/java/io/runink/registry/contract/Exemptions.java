@@ -1,0 +1,101 @@
+package io.runink.registry.contract;
+
+import io.runink.api.contract.Field;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.Placeholders;
+import io.runink.api.flow.AppliedMask;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.Disclosure;
+import io.runink.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The disclosures of a scenario that need an approval. Each is an additional column of its {@link
+ * SinkMasks}, so one approval covers both. The column's name identifies the origin, the mask and
+ * the dataset.
+ */
+record Exemptions(SortedMap<String, List<Disclosure>> byName) {
+
+    static final Exemptions NONE = new Exemptions(new TreeMap<>());
+
+    /**
+     * Returns the exemptions that a DAG needs.
+     *
+     * @param possible whether to include the disclosures that are only possible
+     */
+    static Exemptions neededBy(Dag dag, ColumnLabels labels, boolean possible) {
+        SortedMap<String, List<Disclosure>> all = new TreeMap<>();
+        for (Disclosure it : Disclosure.of(labels)) {
+            if (possible || !it.kind().possible()) {
+                all.computeIfAbsent(name(dag, labels, it), _ -> new ArrayList<>()).add(it);
+            }
+        }
+        return new Exemptions(all);
+    }
+
+    /**
+     * Unknown code can reach every column, so its exemption covers a sink until the code changes.
+     */
+    private static String name(Dag dag, ColumnLabels labels, Disclosure it) {
+        boolean code = it.kind() == Disclosure.Kind.UNKNOWN_CODE;
+        String origin = labels.contract(it.origin()).id() + ":" + it.origin().field().name();
+        String how =
+                code
+                        ? code(dag, labels, it.node())
+                        : it.origin().mask().map(AppliedMask::text).orElse("");
+        return "%s/%s:from:%s:%s"
+                .formatted(
+                        SinkMasks.flat(it.node().name()),
+                        code ? "any" : it.column().name(),
+                        SinkMasks.flat(origin),
+                        Approvals.digest(
+                                it.kind() + " " + how + " " + Placeholders.uri(it.node())));
+    }
+
+    /** Identifies the steps before a sink, and every file of the DAG apart from the scenario. */
+    private static String code(Dag dag, ColumnLabels labels, Node sink) {
+        List<Object> parts = new ArrayList<>();
+        for (Node node : labels.flow().upstream(sink)) {
+            if (node instanceof Node.Step step) {
+                parts.add(Json.text(step));
+            }
+        }
+        dag.sources().entrySet().stream()
+                .filter(it -> !it.getKey().endsWith(".dsl"))
+                .forEach(it -> parts.add(it.getValue()));
+        return parts.toString();
+    }
+
+    List<Field> columns() {
+        List<Field> columns = new ArrayList<>();
+        byName.forEach((name, found) -> {
+            Optional<AppliedMask> mask = found.getFirst().origin().mask();
+            columns.add(
+                    SinkMasks.masked(
+                            name,
+                            found.getFirst().column(),
+                            mask.map(AppliedMask::method).orElse(null),
+                            mask.map(AppliedMask::precision).orElse(null)));
+        });
+        return columns;
+    }
+
+    /** Describes the disclosures that the recorded columns do not include. */
+    List<String> missingFrom(List<Field> recorded) {
+        SortedMap<String, List<Disclosure>> missing = new TreeMap<>(byName);
+        recorded.forEach(it -> missing.remove(it.name()));
+        return missing.values().stream().map(Exemptions::describe).toList();
+    }
+
+    private static String describe(List<Disclosure> found) {
+        Disclosure it = found.getFirst();
+        boolean several = found.stream().anyMatch(other -> !other.column().equals(it.column()));
+        String columns = several ? "any column" : "column '" + it.column().name() + "'";
+        return "%s of '%s' %s".formatted(columns, it.node().name(), it.problem());
+    }
+}

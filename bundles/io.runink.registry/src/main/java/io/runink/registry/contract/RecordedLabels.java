@@ -1,0 +1,118 @@
+package io.runink.registry.contract;
+
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
+import io.runink.api.flow.DatasetLabel;
+import io.runink.json.ContractHash;
+import io.runink.service.registry.ContractVersion;
+import io.runink.spi.connector.ColumnNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The labels of a herd's datasets. Those of one pipeline are recorded as a contract whose ID is a
+ * digest of its content, so the Barn's format is unchanged and no record is ever replaced.
+ */
+final class RecordedLabels {
+
+    private static final String PREFIX = ContractVersion.MASKS_PREFIX + "labels.";
+
+    private final RecordedContracts contracts;
+    private final HerdVersions versions;
+    private final Map<String, Optional<Contract>> latest = new HashMap<>();
+    private final List<DatasetLabel> all = new ArrayList<>();
+    private final List<String> unreadable = new ArrayList<>();
+
+    /**
+     * Reads the records.
+     *
+     * @param own the record of the pipeline that is being admitted, which need not be read
+     */
+    RecordedLabels(RecordedContracts contracts, HerdVersions versions, Optional<Contract> own) {
+        this.contracts = contracts;
+        this.versions = versions;
+        String known = own.map(Contract::id).orElse("");
+        for (ContractVersion it : versions.recorded()) {
+            if (it.id().startsWith(PREFIX) && !it.id().equals(known)) {
+                contracts.find(it).ifPresentOrElse(this::add, () -> unreadable.add(it.id()));
+            }
+        }
+    }
+
+    List<DatasetLabel> all() {
+        return all;
+    }
+
+    /** Returns the IDs of the records that no reachable node stores. */
+    List<String> unreadable() {
+        return unreadable;
+    }
+
+    /** Returns the record of a pipeline's labels; empty if it has none. */
+    static Optional<Contract> record(List<DatasetLabel> labels) {
+        List<Field> fields = new ArrayList<>();
+        SortedMap<String, String> places = new TreeMap<>();
+        StringBuilder content = new StringBuilder();
+        for (DatasetLabel it : labels) {
+            String name = "column_" + (fields.size() + 1);
+            Field field = it.field();
+            fields.add(
+                    new Field(
+                            name,
+                            field.name(),
+                            field.type(),
+                            true,
+                            field.masking(),
+                            null,
+                            field.reveal(),
+                            List.of(),
+                            field.maskKey(),
+                            it.column(),
+                            field.maskTo()));
+            places.put(name + ".uri", it.uri());
+            places.put(name + ".part", it.part());
+            places.put(name + ".contract", it.contract());
+            content.append(List.of(it.uri(), it.part(), it.column(), it.contract(), field.name()));
+        }
+        if (fields.isEmpty()) {
+            return Optional.empty();
+        }
+        String id =
+                PREFIX + Approvals.digest(content + ContractHash.of(contract("", fields, places)));
+        return Optional.of(contract(id, fields, places));
+    }
+
+    private static Contract contract(
+            String id, List<Field> fields, SortedMap<String, String> labels) {
+        return new Contract(
+                id, id, "1.0.0", "", "", fields, List.of(), null, null, null, List.of(), labels);
+    }
+
+    /** If a contract's latest version has the column, it decides: weakening it was approved. */
+    private void add(Contract record) {
+        for (Field it : record.fields()) {
+            Map<String, String> places = record.labels();
+            String contract = places.getOrDefault(it.name() + ".contract", "");
+            Field field = latest(contract).flatMap(last -> last.field(it.component())).orElse(it);
+            if (field.sensitive()) {
+                all.add(
+                        new DatasetLabel(
+                                places.getOrDefault(it.name() + ".uri", ""),
+                                places.getOrDefault(it.name() + ".part", ""),
+                                ColumnNames.sourceName(it),
+                                contract,
+                                field));
+            }
+        }
+    }
+
+    private Optional<Contract> latest(String id) {
+        return latest.computeIfAbsent(
+                id, _ -> Optional.ofNullable(versions.last(id)).flatMap(contracts::find));
+    }
+}
