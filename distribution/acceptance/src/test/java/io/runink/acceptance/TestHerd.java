@@ -26,6 +26,7 @@ final class TestHerd {
     private final Runi runi;
     private final String name;
     private final Map<String, String> grants = new TreeMap<>();
+    private String exposures = "report";
     private String isolation = FiveCommandsTest.level();
 
     private TestHerd(Runi runi, String name) {
@@ -62,6 +63,12 @@ final class TestHerd {
         return isolation(FiveCommandsTest.level());
     }
 
+    /** Sets the policy that new herds have: possible exposures need an approval. */
+    TestHerd strict() {
+        exposures = "approve";
+        return this;
+    }
+
     /** Replaces the grants of one kind, such as {@code hosts} or {@code commands}. */
     TestHerd grant(String kind, String... values) {
         grants.put(
@@ -86,10 +93,11 @@ final class TestHerd {
                 [policy]
                 isolation = "%s"
                 reuse-slices = true
+                possible-exposures = "%s"
                 [grants]
                 %s
                 """
-                        .formatted(name, isolation, String.join("", grants.values())));
+                        .formatted(name, isolation, exposures, String.join("", grants.values())));
         runi.run("herd", "apply", file).exits(0);
         return this;
     }

@@ -1,0 +1,240 @@
+package io.runink.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.connector.postgres.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The messages and reports for personal data that a contract alone does not protect. */
+final class PersonalDataIT {
+
+    private static final String CONTRACTS =
+            """
+            import io.runink.api.*;
+            interface Rows {
+                @Contract(id = "person", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "subjects", value = "customers")
+                record Person(String id, @Pii @Mask(Masking.REDACT) String email, String note) {}
+
+                @Contract(id = "employee", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "subjects", value = "employees")
+                record Employee(String id, String desk) {}
+
+                @Contract(id = "plain", version = "1.0.0")
+                record Plain(@Name(source = "email") String text) {}
+
+                @Contract(id = "contact", version = "1.0.0")
+                @Label(name = "subject-key", value = "cid")
+                record Contact(String cid, @Pii String phone, String seat) {}
+
+                @Step("Fill")
+                static Person fill(Person it) { return new Person(it.id(), it.email(), it.email()); }
+            }
+            """;
+
+    private static final String PEOPLE = "@source(\"csv://people.csv\", contract=\"Person\")\n";
+
+    @TempDir Path folder;
+    private TestHerd herd;
+
+    @BeforeEach
+    void aHerdWithPeople() throws IOException {
+        herd = TestHerd.in(folder).inThreads().strict().apply();
+        herd.runi().write("Rows.java", CONTRACTS);
+        herd.runi().write("people.csv", "id,email,note\n42,ada@example.com,\n7,bo@example.com,\n");
+    }
+
+    /** Runs a scenario that writes the file NAME.csv, and returns its output and warnings. */
+    private String run(String name, String tags) throws IOException {
+        herd.runi()
+                .write(
+                        name + ".dsl",
+                        "@contract(\"Rows.java\")\nScenario: %1$s\n%2$s@sink(\"csv://%1$s.csv\")\n"
+                                .formatted(name, tags));
+        return herd.run("run", "--scenario", name + ".dsl").exits(0).toString();
+    }
+
+    @Test
+    void theLabelsOfADatasetBindAnotherContract() throws IOException {
+        run("masked", PEOPLE + "@step(\"mask\")\n");
+
+        assertThat(run("copy", "@source(\"csv://peop*.csv\", contract=\"Plain\")\n"))
+                .contains("RNK-CLI-037", "another contract protects 'source.text'");
+
+        assertThat(herd.run("compliance", "personal").exits(1).out())
+                .containsPattern("copy.csv +text +clear, not marked +redact");
+        JsonNode found = herd.run("compliance", "find", "42", "--json").exits(1).json();
+        assertThat(found.path("unsearched").toString()).contains("copy.csv");
+    }
+
+    @Test
+    void aFunctionThatReceivesUnmaskedValuesIsReported() throws IOException {
+        assertThat(
+                        run(
+                                "safe",
+                                PEOPLE
+                                        + "@step(\"mask\")\n@step(\"Fill\")\n@step(\"mask\", name=\"again\")\n"))
+                .doesNotContain("RNK-CLI-037");
+
+        assertThat(run("filled", PEOPLE + "@step(\"Fill\")\n@step(\"mask\")\n"))
+                .contains("RNK-CLI-037", "may contain 'source.email'");
+
+        assertThat(herd.run("compliance", "personal").exits(0).out())
+                .contains("filled.csv may contain source.email in id, note")
+                .doesNotContain("safe.csv may contain");
+    }
+
+    @Test
+    void aWeakerMaskIsNamedAsTheAppliedOne() throws IOException {
+        assertThat(
+                        run(
+                                "weak",
+                                PEOPLE
+                                        + "@step(\"mask\", \"email\", with=\"generalize\", to=\"64\")\n"))
+                .contains("RNK-CLI-037", "has the mask 'generalize to 64'");
+
+        assertThat(herd.run("compliance", "masking").exits(1).out())
+                .containsPattern("weak.csv +email +generalize")
+                .contains("requires 'redact'");
+    }
+
+    @Test
+    void anAmbiguousErasureMustNameTheKindOfSubject() throws IOException {
+        herd.runi().write("employees.csv", "id,desk\n42,north\n");
+        run("customers", PEOPLE + "@step(\"mask\")\n");
+        run("desks", "@source(\"csv://employees.csv\", contract=\"Employee\")\n");
+
+        assertThat(herd.run("compliance", "erase", "42", "--request").exits(3).err())
+                .contains("RNK-COMPLIANCE-009", "customers, employees");
+        assertThat(herd.run("compliance", "find", "42", "--subjects", "clients").exits(3).err())
+                .contains("RNK-COMPLIANCE-009", "'clients'");
+
+        JsonNode plan =
+                herd.run(
+                                "compliance",
+                                "erase",
+                                "42",
+                                "--subjects",
+                                "customers",
+                                "--request",
+                                "--json")
+                        .json();
+        assertThat(plan.path("unsearched")).isEmpty();
+        assertThat(plan.path("compared").toString()).contains("id (customers)");
+        herd.runi().run("compliance", "approve", plan.path("request").asText());
+
+        assertThat(Files.readString(folder.resolve("customers.csv")))
+                .contains("7")
+                .doesNotContain("42");
+        assertThat(Files.readString(folder.resolve("desks.csv"))).contains("42,north");
+    }
+
+    @Test
+    void aJoinedOutputWithAnotherPersonsKeyIsNotCertified() throws IOException {
+        herd.runi().write("employees.csv", "id,desk\n1,north\n");
+        herd.runi().write("contacts.csv", "cid,phone,seat\n42,555-0100,north\n");
+        herd.runi()
+                .write(
+                        "joined.dsl",
+                        """
+                        @contract("Rows.java")
+                        Scenario: Joined
+                        @source("csv://employees.csv", contract="Employee", name="staff")
+                        @source("csv://contacts.csv", contract="Contact", name="contacts")
+                        @step("join", on="desk = seat", from=["staff", "contacts"])
+                        @step("select", ["id", "phone"])
+                        @sink("csv://joined.csv", reveal="phone")
+                        """);
+        herd.complete("joined.dsl");
+
+        JsonNode found = herd.run("compliance", "find", "42", "--json").exits(1).json();
+
+        assertThat(found.path("unsearched").toString()).contains("joined.csv", "joined rows");
+    }
+
+    @Test
+    void leaksSearchesForTheValuesOfFailedRuns() throws IOException {
+        herd.runi().write("failed.csv", "id,email,note\n1,lost@example.com,\n");
+        herd.runi().write("reports/printed.txt", "lost@example.com\n");
+        herd.runi()
+                .write(
+                        "failed.dsl",
+                        """
+                        @contract("Rows.java")
+                        Scenario: Failed
+                        @source("csv://failed.csv", contract="Person")
+                        @step("mask")
+                        @sink("csv://never.csv")
+                        @assert("written > 5")
+                        """);
+        assertThat(herd.run("run", "--scenario", "failed.dsl").exit()).isNotZero();
+
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("printed.txt");
+    }
+
+    @Test
+    void aGeneratedPipelineMasksAFile() throws IOException {
+        herd.runi().write("guests.csv", "guest,reach,birthday\n1,+41 44 668 18 00,1980-05-17\n");
+
+        assertThat(herd.run("new", "guests.csv", "--mask").exits(0).out())
+                .contains("reach, birthday", "Created the secret 'pseudonyms'");
+        herd.complete("features/guests.dsl");
+
+        assertThat(Files.readAllLines(folder.resolve("out/guests.csv")).getLast())
+                .matches("1,[0-9a-f]{64},1980-01-01");
+    }
+
+    @Test
+    void aMaskedReplicationFindsAddressesByValueAndKeepsItsJoins() throws Exception {
+        PostgresServer database = PostgresServer.shared();
+        database.execute(
+                "CREATE SCHEMA club",
+                "CREATE TABLE club.people (contact varchar(20) PRIMARY KEY, level int)",
+                "CREATE TABLE club.visits (id int PRIMARY KEY, visitor varchar(20) REFERENCES club.people)",
+                "INSERT INTO club.people VALUES ('ada@example.com', 1), ('bo@example.com', 2)",
+                "INSERT INTO club.visits VALUES (10, 'bo@example.com')");
+        herd.grant("hosts", "localhost:" + database.port()).apply();
+        herd.secret("database", PostgresServer.PASSWORD);
+        herd.runi().write("ca.pem", database.ca());
+        String uri = database.address("").replaceFirst("/$", "");
+
+        JsonNode generated =
+                herd.run(
+                                "new",
+                                uri,
+                                "--to",
+                                uri + "/club_copy",
+                                "--table",
+                                "club.*",
+                                "--mask",
+                                "--name",
+                                "club",
+                                "--user",
+                                "postgres",
+                                "--secret",
+                                "database",
+                                "--option",
+                                "ca=ca.pem",
+                                "--json")
+                        .exits(0)
+                        .json();
+        assertThat(generated.findValues("masked").toString()).contains("contact", "visitor");
+        herd.complete("features/club.dsl");
+
+        assertThat(
+                        database.query(
+                                "SELECT concat_ws(' ', id, level, contact) FROM club_copy.visits"
+                                        + " JOIN club_copy.people ON visitor = contact"))
+                .singleElement()
+                .asString()
+                .matches("10 2 [0-9a-f]{64}");
+    }
+}
