@@ -87,6 +87,14 @@ final class SchemaProposal {
                 && options.putIfAbsent("zone", List.of("UTC")) == null) {
             doubts.add(SourceFormats.LOCAL_DOUBT);
         }
+        addTypeDoubts(doubts);
+        List<String> personal =
+                schema.columns().stream().filter(this::personal).map(DeclaredColumn::name).toList();
+        return new Proposal(record, java, options, personal, doubts);
+    }
+
+    /** Adds a sentence for each column whose type a contract cannot express. */
+    private void addTypeDoubts(List<String> doubts) {
         schema.columns().stream()
                 .filter(it -> it.type().kind() == Kind.STRING)
                 .filter(it -> UNUSUAL.matcher(it.nativeType()).matches())
@@ -117,9 +125,6 @@ final class SchemaProposal {
                                         + it.name()
                                         + "' becomes a JSON array, in which a JSON null and an SQL"
                                         + " NULL are the same."));
-        List<String> personal =
-                schema.columns().stream().filter(this::personal).map(DeclaredColumn::name).toList();
-        return new Proposal(record, java, options, personal, doubts);
     }
 
     /** Returns whether a component is in use, or would take the name of another column. */

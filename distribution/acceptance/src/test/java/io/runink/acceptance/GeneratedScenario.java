@@ -248,6 +248,7 @@ final class GeneratedScenario {
             }
         }
         String contract = oneIn(3) ? "" : ", contract=\"" + contract(oneIn(3), true) + "\"";
+        careless |= strict && !contract.isEmpty();
         step("sql", "\"SELECT " + String.join(", ", selected) + ", age FROM input\"" + contract);
     }
 

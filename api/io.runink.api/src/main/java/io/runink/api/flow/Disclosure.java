@@ -127,7 +127,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
             case FILE_NAME -> "puts the personal values of " + from + " into directory names";
             case DATASET_LABEL -> "is unmasked, but another contract protects " + from;
             case UNKNOWN_CODE ->
-                    "may contain " + from + ", which a function or program receives unmasked";
+                    "may contain " + from + ", which unanalyzed code receives unmasked";
             case REJECTED_ROWS ->
                     "would be unmasked in rejected rows, but another contract protects it";
         };

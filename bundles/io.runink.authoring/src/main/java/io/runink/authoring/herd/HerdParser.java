@@ -288,7 +288,6 @@ public final class HerdParser {
         return IsolationLevel.parse(node.textValue());
     }
 
-    /** Returns the personal data policy, or empty if none is specified. */
     /** Adds the policies that are stored as labels. */
     private void addPolicies(JsonNode policy, Map<String, String> labels) {
         choice(policy, Herd.PERSONAL_DATA, Herd.MASKED, "clear")
