@@ -25,7 +25,8 @@ class ClusterReplicaTest {
     @BeforeEach
     void start(@TempDir Path root) {
         nodes = new Replicas(root);
-        Replicas.NODES.forEach(nodes::start);
+        // A file that is written before a node's first scan is imported in the background.
+        Replicas.NODES.forEach(it -> assertThat(nodes.start(it).sync()).isEmpty());
     }
 
     @AfterEach
