@@ -42,6 +42,8 @@ final class DiscoverCommandTest {
     void installConnector() throws IOException {
         bench = new CliFixture(root);
         bench.plugins.others.add(FakePlugins.STORE);
+        // The tables are empty, so a sample of their values has no profiles.
+        bench.runs.receivesRows = () -> bench.compiler.made.getLast().contains("catalogue");
     }
 
     @Test

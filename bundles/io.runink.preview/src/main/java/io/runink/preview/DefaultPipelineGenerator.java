@@ -80,7 +80,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         ServiceContext context = local(caller);
         DatasetLocation location = generation.dataset();
         ResolvedDataset address = ExternalCatalog.address(context, location);
-        Inferred inferred = infer(context, location, address, CONTRACT_ROWS, "");
+        Inferred inferred = infer(context, location, address, CONTRACT_ROWS, "", false);
         PipelineFiles files =
                 new PipelineFiles(context, address, inferred.proposal(), generation.notation());
         files.writeContract();
@@ -104,7 +104,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                             : PIPELINE_ROWS;
             long rows = Objects.requireNonNullElse(generation.rows(), usual);
             String secret = generation.mask() ? PseudonymSecret.NAME : "";
-            Inferred inferred = infer(context, location, address, rows, secret);
+            Inferred inferred = infer(context, location, address, rows, secret, true);
             PipelineFiles files =
                     new PipelineFiles(context, address, inferred.proposal(), generation.notation());
             files.writeContract();
@@ -138,7 +138,8 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
             Path file = Files.copy(request.file().path(), scratch.path().resolve(sample.name()));
             var address = new ResolvedDataset.InFile(new DatasetUri(sample.scheme(), file));
-            Inferred inferred = infer(context, location, address, AdHocPipeline.ALL_ROWS, "");
+            Inferred inferred =
+                    infer(context, location, address, AdHocPipeline.ALL_ROWS, "", false);
             Discovery.Proposal proposal = inferred.proposal();
             String contract = Draft.contractFile(request.name());
             AtomicFile.write(scratch.path().resolve(contract), contract, proposal.java());
@@ -168,13 +169,18 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         return new ServiceContext(services, caller);
     }
 
-    /** Uses the declared schema if there is one. Files and topics have none. */
+    /**
+     * Uses the declared schema if there is one. Files and topics have none.
+     *
+     * @param sample whether to search the values of a declared schema for personal data
+     */
     private static Inferred infer(
             ServiceContext context,
             DatasetLocation location,
             ResolvedDataset address,
             long rows,
-            String secret) {
+            String secret,
+            boolean sample) {
         AdHocPipeline pipeline = new AdHocPipeline(context, location.herd());
         Discovery discovery = context.need(Discovery.class);
         List<DeclaredColumn> columns =
@@ -185,7 +191,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
             List<String> unread = new ArrayList<>();
             List<ColumnProfile> samples =
                     new TableSamples(pipeline, location.options())
-                            .of(List.of(address), false, unread::add)
+                            .of(sample ? List.of(address) : List.of(), false, unread::add)
                             .getOrDefault(address, List.of());
             Discovery.Proposal proposal =
                     discovery.propose(

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public final class FakeRuns implements Runs {
 
     /** The rows, as JSON, that a command receives when it inspects a dataset. */
     public List<String> looked = List.of();
+
+    /** Whether the current run receives those rows, for a command that inspects in two ways. */
+    public BooleanSupplier receivesRows = () -> true;
 
     public List<Problem> problems = List.of();
     public @Nullable Problem refusal;
@@ -68,7 +72,9 @@ public final class FakeRuns implements Runs {
             StringBuilder rows = new StringBuilder();
             looked.forEach(it -> rows.append(Json.text(Map.of("row", it))).append('\n'));
             if (!looked.isEmpty()) {
-                Files.writeString(request.workspace().resolve("rows.json"), rows);
+                Files.writeString(
+                        request.workspace().resolve("rows.json"),
+                        receivesRows.getAsBoolean() ? rows : "");
             }
             for (Map.Entry<String, String> output : request.outputs().entrySet()) {
                 String text = writes.get(output.getKey());
