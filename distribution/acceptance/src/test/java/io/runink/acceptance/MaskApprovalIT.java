@@ -65,7 +65,6 @@ final class MaskApprovalIT {
         node.with("XDG_CONFIG_HOME", root.resolve("config").toString());
         String[] own = {"--name", name, "--listen", "127.0.0.1:" + Ports.free()};
         node.run(Trade.concat(own, command)).exits(0);
-        node.write("people.csv", "id,email\n1,ann@example.org\n");
         return node;
     }
 
@@ -80,6 +79,8 @@ final class MaskApprovalIT {
             Runi node, String scenario, String contract, String marks, String steps)
             throws IOException {
         String[] named = contract.split("@", 2);
+        // Each contract has its own file, because the labels of a dataset bind all of its readers.
+        node.write(named[0] + ".csv", "id,email\n1,ann@example.org\n");
         node.write(
                 "Person.java",
                 """
@@ -94,11 +95,13 @@ final class MaskApprovalIT {
                 @herd("shop")
                 @contract("Person.java")
                 Scenario: %s
-                @source("csv://people.csv", contract="Person", name="people")
+                @source("csv://%s.csv", contract="Person", name="people")
                 %s
                 """
                         .formatted(
-                                scenario, steps.replace("SCENARIO", scenario.replace(' ', '-'))));
+                                scenario,
+                                named[0],
+                                steps.replace("SCENARIO", scenario.replace(' ', '-'))));
     }
 
     private static Runi.Result as(String user, Runi node, String command) {

@@ -20,7 +20,7 @@ record OutputColumns(ColumnLabels labels, Node sink) {
     /** Returns whether a subject key is unmasked, or another column may reveal a person. */
     boolean identify() {
         return !Disclosure.of(labels, sink).isEmpty()
-                || origins().anyMatch(it -> it.unmasked() && labels.subjectKey(it))
+                || origins(sink).anyMatch(it -> it.unmasked() && labels.subjectKey(it))
                 || SubjectKey.declared(labels.flow().output(sink)).stream()
                         .anyMatch(this::unmasked);
     }
@@ -34,23 +34,58 @@ record OutputColumns(ColumnLabels labels, Node sink) {
                 .toList();
     }
 
-    /** Returns whether a source's unmasked keys or personal values are in rows of another input. */
-    boolean untraceable(Node.Source source) {
-        return moved(source).anyMatch(it -> it.exposed() || labels.subjectKey(it));
+    /** Returns whether a source's unmasked keys or personal values are in untraced rows. */
+    boolean untraceable(Node.Source source, SubjectKey key) {
+        if (moved(sink, source).noneMatch(it -> it.exposed() || labels.subjectKey(it))) {
+            return false;
+        }
+        List<Node> joins =
+                labels.flow().upstream(sink).stream().filter(it -> joins(it, source)).toList();
+        return joins.isEmpty() || !joins.stream().allMatch(it -> equatesKeys(it, source, key));
     }
 
     /** Returns whether those rows have that source's key, rather than only another person's. */
     boolean hasKeyOf(Node.Source source, SubjectKey key) {
-        return moved(source).anyMatch(it -> !it.has(Change.COMPUTED) && key.matches(labels, it));
+        return moved(sink, source).anyMatch(it -> isKey(it, key));
     }
 
-    private Stream<ColumnOrigin> moved(Node.Source source) {
-        return origins()
-                .filter(it -> it.has(Change.MOVED) && it.unmasked())
-                .filter(it -> {
-                    Node from = labels.flow().node(it.node()).orElseThrow();
-                    return from.equals(source) || labels.flow().upstream(from).contains(source);
-                });
+    private boolean joins(Node step, Node.Source source) {
+        return labels.flow().inputs(step).stream().skip(1).anyMatch(it -> reaches(source, it))
+                && moved(step, source).findAny().isPresent();
+    }
+
+    /** If a join matches the keys of both inputs, the traced rows are those of the same person. */
+    private boolean equatesKeys(Node step, Node.Source source, SubjectKey key) {
+        for (Field column : labels.flow().output(step).fields()) {
+            List<ColumnOrigin> keys =
+                    labels.origins(step, column.name()).stream()
+                            .filter(it -> isKey(it, key))
+                            .toList();
+            if (labels.flow().copied(step, column.name()).isPresent()
+                    && keys.stream().anyMatch(it -> !it.has(Change.MOVED))
+                    && keys.stream()
+                            .anyMatch(it -> it.basis() == Basis.EQUATED && from(source, it))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isKey(ColumnOrigin origin, SubjectKey key) {
+        return !origin.has(Change.COMPUTED) && key.matches(labels, origin);
+    }
+
+    private Stream<ColumnOrigin> moved(Node node, Node.Source source) {
+        return origins(node)
+                .filter(it -> it.has(Change.MOVED) && it.unmasked() && from(source, it));
+    }
+
+    private boolean from(Node.Source source, ColumnOrigin origin) {
+        return reaches(source, labels.flow().node(origin.node()).orElseThrow());
+    }
+
+    private boolean reaches(Node.Source source, Node node) {
+        return node.equals(source) || labels.flow().upstream(node).contains(source);
     }
 
     private boolean unmasked(Field column) {
@@ -70,8 +105,8 @@ record OutputColumns(ColumnLabels labels, Node sink) {
                 .toList();
     }
 
-    private Stream<ColumnOrigin> origins() {
-        return labels.flow().output(sink).fields().stream()
-                .flatMap(it -> labels.origins(sink, it.name()).stream());
+    private Stream<ColumnOrigin> origins(Node node) {
+        return labels.flow().output(node).fields().stream()
+                .flatMap(it -> labels.origins(node, it.name()).stream());
     }
 }

@@ -255,7 +255,8 @@ final class SubjectRows {
                 continue;
             }
             OutputColumns columns = new OutputColumns(by.columns(context), sink);
-            List<Node.Source> joined = withPerson.stream().filter(columns::untraceable).toList();
+            List<Node.Source> joined =
+                    withPerson.stream().filter(it -> columns.untraceable(it, key)).toList();
             if (joined.stream().anyMatch(it -> !columns.hasKeyOf(it, key))) {
                 searchOutput(by, sink, List.of(), JOINED);
             }
