@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the query of an {@code sql} step, determines its columns, and completes the step's
  * parameters. An inline query with a declared contract needs no analysis, and gets parameters only
- * if it needs them. Its DAG depends on the analysis only if it moves personal data to a column of
- * another name, or if only the analysis shows that it uses the names of its inputs.
+ * if it needs them. Its DAG depends on the analysis only if it may move personal data to a column
+ * of another name, or if only the analysis shows that it uses the names of its inputs.
  */
 public final class QueryChecker {
 
@@ -49,6 +49,9 @@ public final class QueryChecker {
     private final QueryFiles files;
     private final @Nullable QueryAnalyzer analyzer;
     private final Problems problems;
+
+    /** Whether an earlier query has put personal data into a column without a mark. */
+    private boolean unmarked;
 
     /**
      * Creates a checker.
@@ -104,13 +107,14 @@ public final class QueryChecker {
         }
         // A mask approval must see personal data that moves to a column of another name.
         result.links()
-                .filter(_ -> !minimal || result.movesPersonalData())
+                .filter(_ -> !minimal || unmarked || result.movesPersonalData())
                 .ifPresent(it ->
                         add(
                                 call,
                                 query,
                                 QueryLink.PARAMETER,
                                 it.stream().map(QueryLink::text).toList()));
+        unmarked |= declared != null && result.unmarks(declared);
         return Optional.of(result.columns(declared));
     }
 

@@ -152,6 +152,16 @@ final class QueryColumns {
                                                         .equals(result.get(i).name())));
     }
 
+    /** Returns whether personal data reaches a column that a contract does not mark. */
+    boolean unmarks(Contract declared) {
+        return IntStream.range(0, flows.size())
+                .filter(i ->
+                        declared.field(result.get(i).name())
+                                .filter(QueryColumns::personal)
+                                .isEmpty())
+                .anyMatch(i -> origins(i).stream().anyMatch(it -> personal(it.field())));
+    }
+
     /** Returns the column lineage; empty if the query is not understood. */
     Optional<List<QueryLink>> links() {
         List<QueryLink> links = new ArrayList<>();
