@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.tck</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -368,6 +368,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/compliance/erasures/{erasure}/lift": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request that runs load an erased person again
+         * @description Requires the action `secret.write`.
+         */
+        post: operations["requestLift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/compliance/erasures/{erasure}/lift/approve": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve another user's request to lift a suppression
+         * @description Requires the action `secret.write`.
+         */
+        post: operations["approveLift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/compliance/erasures/{erasure}/lift/reject": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reject a request to lift a suppression
+         * @description Requires the action `secret.write`.
+         */
+        post: operations["rejectLift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/compliance/erasures/{erasure}/reject": {
         parameters: {
             query?: never;
@@ -2915,6 +2975,17 @@ export interface components {
             rows: number;
             text: string;
         };
+        ColumnProtection: {
+            applied: string;
+            approval: components["schemas"]["ExemptionApproval"] | null;
+            column: string;
+            origin: string;
+            pipeline: string;
+            reason: string;
+            required: string;
+            state: components["schemas"]["ProtectionState"];
+            text: string;
+        };
         ColumnReader: {
             column: string;
             dataset: string;
@@ -3441,7 +3512,7 @@ export interface components {
             };
         };
         /** @enum {string} */
-        ErasureState: "waits" | "rejected" | "unfinished" | "done";
+        ErasureState: "waits" | "rejected" | "unfinished" | "done" | "undone";
         ErasureSummary: {
             /** Format: date-time */
             approved: string | null;
@@ -3455,8 +3526,10 @@ export interface components {
             herd: string;
             id: string;
             own: boolean;
+            ownLift: boolean;
             state: components["schemas"]["ErasureState"];
             subject: string;
+            suppression: components["schemas"]["SuppressionState"];
         };
         ErasureTarget: {
             clear: string[];
@@ -3486,6 +3559,12 @@ export interface components {
         };
         /** @enum {string} */
         ExampleVerdict: "confirmed" | "different" | "untried";
+        ExemptionApproval: {
+            /** Format: date-time */
+            at: string;
+            by: string | null;
+            version: string;
+        };
         FailedPartitions: {
             /** Format: int32 */
             count: number;
@@ -3709,6 +3788,7 @@ export interface components {
             dataset: string;
             down: components["schemas"]["LineageLink"][];
             more: boolean;
+            protection: components["schemas"]["ColumnProtection"][];
             up: components["schemas"]["LineageLink"][];
         };
         LineageLink: {
@@ -4176,6 +4256,8 @@ export interface components {
             spreadMillis: number;
             zone: string;
         };
+        /** @enum {string} */
+        ProtectionState: "masked" | "revealed" | "exposed" | "possible";
         QuarantineGroup: {
             /** Format: int64 */
             discarded: number;
@@ -4867,6 +4949,8 @@ export interface components {
             run: string;
             status: components["schemas"]["RunStatusName"];
         };
+        /** @enum {string} */
+        SuppressionState: "none" | "active" | "lifting" | "lifted";
         TargetCounts: {
             /** Format: int64 */
             changed: number;
@@ -5679,6 +5763,99 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ErasureCertificate"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    requestLift: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                erasure: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasureSummary"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    approveLift: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                erasure: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasureSummary"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    rejectLift: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                erasure: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasureSummary"];
                 };
             };
             400: components["responses"]["invalid"];

@@ -79,6 +79,11 @@ public final class ReplicaService implements HomeReplica {
     }
 
     @Override
+    public boolean isCurrent(String directory) {
+        return replica.isCurrent(directory);
+    }
+
+    @Override
     public void publish(Collection<Path> paths) {
         replica.publish(paths);
     }

@@ -60,6 +60,13 @@ function Loaded({ trace }: { trace: Schemas["LineageGraph"] }) {
     <div class="lineage-trace">
       {trace.more && <p class="is-waits" role="status">This lineage is too large to show in full. Select a node to continue from it.</p>}
       <Diagram label="Lineage" nodes={nodes} edges={links.map((it) => ({ from: id(it.from), to: id(it.to) }))} selected={id(trace)} onSelect={(key) => go(href(all.get(key) ?? trace))} />
+      {trace.protection.length > 0 && (
+        <Section title="Protection">
+          <Table head={<tr><th>Pipeline</th><th>State</th><th class="grow">Protection</th></tr>}>
+            {trace.protection.map((it, i) => <tr key={i}><td>{plain(it.pipeline)}</td><td class={it.state === "exposed" || it.state === "possible" ? "is-waits" : ""}>{it.state}</td><td class="cause">{plain(it.text)}</td></tr>)}
+          </Table>
+        </Section>
+      )}
       <Section title="Upstream">{up.length > 0 ? table(up) : <None>No sources are recorded.</None>}</Section>
       <Section title="Downstream">{down.length > 0 ? table(down) : <None>No derived data is recorded.</None>}</Section>
     </div>

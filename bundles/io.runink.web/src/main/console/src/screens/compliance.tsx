@@ -62,9 +62,9 @@ function AllData() {
       </div>
       {personal.data && personal.data.possible.length > 0 && (
         <div class="block">
-          <Section title="Possible copies by functions and programs">
+          <Section title="Possible copies by functions, programs and tasks">
             <Table head={<tr><th class="grow">Dataset</th><th>Columns</th><th>May contain</th><th class="wide">Pipeline</th></tr>}>
-              <Rows items={personal.data.possible} columns={4} row={(it, i) => <tr key={i}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.columns.join(", "))}</td><td class="code">{plain(it.origin)}</td><td class="wide">{plain(it.pipeline)}</td></tr>} />
+              <Rows items={personal.data.possible} columns={4} row={(it, i) => <tr key={i}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.columns.join(", ")) || "any"}</td><td class="code">{plain(it.origin)}</td><td class="wide">{plain(it.pipeline)}</td></tr>} />
             </Table>
           </Section>
         </div>

@@ -18,13 +18,14 @@ type Erasure = Schemas["ErasureSummary"];
 
 type Certificate = Schemas["ErasureCertificate"];
 
-const DOES: Readonly<Record<string, string>> = { waits: "Approve and erase", unfinished: "Approve again", done: "Certificate" };
+const DOES: Readonly<Record<string, string>> = { waits: "Approve and erase", unfinished: "Approve again", done: "Certificate", undone: "Certificate" };
 
 /** Lists erasure requests. Approving one performs it and returns its certificate. */
 export function Erasures() {
   const all = useAnswer<Schemas["ErasureList"]>(query("compliance/erasures", { herd: herd() })).data?.erasures ?? [];
   const approved = useAsked<Certificate>(true);
   const rejected = useAsked(true);
+  const lifted = useAsked(true);
   /** The erasure that awaits confirmation, because it is irreversible. */
   const [sure, setSure] = useState<string | null>(null);
   if (all.length === 0) return null;
@@ -34,7 +35,7 @@ export function Erasures() {
     if (why) reasons.add(why);
     return why;
   };
-  const rows = [...all].reverse().map((it) => ({ it, does: DOES[it.state] ?? it.state, why: it.state === "done" ? null : no(it, DOES[it.state] ?? it.state), reject: refusal("Reject", "secret.write", it.herd) }));
+  const rows = [...all].reverse().map((it) => ({ it, does: DOES[it.state] ?? it.state, why: it.state === "done" || it.state === "undone" ? null : no(it, DOES[it.state] ?? it.state), reject: refusal("Reject", "secret.write", it.herd) }));
   const approve = (it: Erasure) => {
     if (it.state === "waits" && sure !== it.id) {
       setSure(it.id);
@@ -46,26 +47,39 @@ export function Erasures() {
   return (
     <div class="block">
       <Section title="Erasures" aside={<Copy words={["runi", "compliance", "erasures"]} />}>
-        <Table head={<tr><th>Erasure</th><th class="wide">Herd</th><th>State</th><th class="num wide">Requested, {zone.value}</th><th class="grow wide">Requested by</th><th><span class="unseen">Actions</span></th></tr>}>
+        <Table head={<tr><th>Erasure</th><th class="wide">Herd</th><th>State</th><th>Suppression</th><th class="num wide">Requested, {zone.value}</th><th class="grow wide">Requested by</th><th><span class="unseen">Actions</span></th></tr>}>
           {rows.map(({ it, does, why, reject }) => (
             <tr key={it.id}>
-              <td class="code">{it.id}</td><td class="wide">{plain(it.herd)}</td><td class={it.state === "waits" || it.state === "unfinished" ? "is-waits" : ""}>{it.state}</td>
+              <td class="code">{it.id}</td><td class="wide">{plain(it.herd)}</td><td class={it.state === "waits" || it.state === "unfinished" || it.state === "undone" ? "is-waits" : ""}>{it.state}</td>
+              <td class={it.suppression === "lifting" ? "is-waits" : ""}>{it.suppression}</td>
               <td class="num wide"><time dateTime={it.asked}>{moment(Date.parse(it.asked))}</time></td><td class="name code wide">{plain(it.askedBy)}</td>
               <td><div class="do">
                 {sure === it.id && <span class="ask">Permanently delete this person's rows?</span>}
                 {it.state !== "rejected" && <button aria-disabled={why ? "true" : undefined} title={why ?? undefined} aria-busy={approved.working} onClick={() => !why && approve(it)}>{approved.working ? "Working…" : does}</button>}
                 {sure === it.id && <button class="plain" onClick={() => setSure(null)}>Cancel</button>}
                 {it.state === "waits" && sure !== it.id && <button class="plain" aria-disabled={reject ? "true" : undefined} title={reject ?? undefined} aria-busy={rejected.working} onClick={() => !reject && void rejected.ask(`compliance/erasures/${encodeURIComponent(it.id)}/reject`, {})}>Reject</button>}
+                {it.finished !== null && <Lift of={it} ask={(path) => void lifted.ask(`compliance/erasures/${encodeURIComponent(it.id)}/${path}`, {})} working={lifted.working} />}
               </div></td>
             </tr>
           ))}
         </Table>
         {[...reasons].map((it) => <p key={it} class="quiet">{it}</p>)}
-        {[approved.trouble, rejected.trouble].map((it) => it && <Trouble key={it.detail} problem={it} />)}
+        {[approved.trouble, rejected.trouble, lifted.trouble].map((it) => it && <Trouble key={it.detail} problem={it} />)}
       </Section>
       <div aria-live="polite">{approved.data && <Certified of={approved.data} />}</div>
     </div>
   );
+}
+
+/** Offers to request, approve or reject that runs load an erased person again. */
+function Lift({ of, ask, working }: { of: Erasure; ask: (path: string) => void; working: boolean }) {
+  const button = (label: string, path: string, own: string | null = null) => {
+    const why = own ?? refusal(label, "secret.write", of.herd) ?? (path === "lift/approve" ? refusal(label, "run.release", of.herd) : null);
+    return <button class="plain" aria-disabled={why ? "true" : undefined} title={why ?? undefined} aria-busy={working} onClick={() => !why && ask(path)}>{label}</button>;
+  };
+  if (of.suppression === "active") return button("Request lift", "lift");
+  if (of.suppression !== "lifting") return null;
+  return <>{button("Approve lift", "lift/approve", of.ownLift ? "You requested the lift, so another user must approve it." : null)}{button("Reject lift", "lift/reject")}</>;
 }
 
 function Certified({ of }: { of: Certificate }) {

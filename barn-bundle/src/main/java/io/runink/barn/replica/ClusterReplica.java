@@ -115,6 +115,16 @@ public final class ClusterReplica implements HomeReplica, NodeResponder, AutoClo
         return !active() ? List.of() : attempt(this::synchronize);
     }
 
+    @Override
+    public boolean isCurrent(String directory) {
+        return !active()
+                || attempt(() -> {
+                    mirror.refresh(barn.get().image());
+                    return mirror.isCurrent(directory);
+                })
+                || HomeReplica.super.isCurrent(directory);
+    }
+
     private List<String> synchronize() throws IOException, InterruptedException {
         loop.scan();
         Set<String> importing = awaitImports();

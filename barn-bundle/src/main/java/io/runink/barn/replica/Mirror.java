@@ -228,6 +228,11 @@ final class Mirror {
         return failed.put(path, System.nanoTime()) == null;
     }
 
+    /** Returns whether no file of a directory differs from the adopted index. */
+    synchronized boolean isCurrent(String directory) {
+        return stale.stream().noneMatch(it -> it.startsWith(directory + "/"));
+    }
+
     /** Records that the local file is the listed version, or a later one. */
     synchronized void current(String path) {
         stale.remove(path);

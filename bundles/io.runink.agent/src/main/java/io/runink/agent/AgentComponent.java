@@ -4,6 +4,7 @@ import io.runink.agent.depot.FileFetcher;
 import io.runink.agent.depot.RunReplica;
 import io.runink.agent.depot.RunSecrets;
 import io.runink.agent.depot.SecretFetcher;
+import io.runink.agent.grant.ErasedKeyFiles;
 import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.role.RoleSecrets;
 import io.runink.agent.run.AssignedDags;
@@ -13,9 +14,11 @@ import io.runink.agent.wire.StreamServices;
 import io.runink.agent.wire.WireResponder;
 import io.runink.api.barn.Barn;
 import io.runink.api.command.KernelInfo;
+import io.runink.api.command.ServiceLookup;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.Problem;
 import io.runink.api.lineage.RunEvents;
+import io.runink.api.log.DecisionLog;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeOffer;
@@ -30,6 +33,7 @@ import io.runink.api.secret.SecretProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,7 +81,8 @@ public final class AgentComponent implements RunMonitor, NodeResponder {
             @Reference SlicePoolComponent pool,
             @Reference NodeSettings settings,
             @Reference RuntimesComponent built,
-            @Reference WireResponder streams) {
+            @Reference WireResponder streams,
+            @Reference ServiceLookup lookup) {
         this.barn = barn;
         this.runtimes = built.runtimes();
         this.depot = new FileFetcher(kernel.home(), replica, () -> link, settings::buildMebibytes);
@@ -106,6 +111,12 @@ public final class AgentComponent implements RunMonitor, NodeResponder {
                                 pool.commands(),
                                 runtimes,
                                 SealedRepairs.of(kernel.home(), () -> sealer),
+                                new ErasedKeyFiles(
+                                        kernel.home(),
+                                        replica,
+                                        () ->
+                                                lookup.await(
+                                                        DecisionLog.class, Duration.ofSeconds(30))),
                                 depot,
                                 new RunReplica(kernel.home(), barn, replica),
                                 new StreamServices(streams, () -> link)),

@@ -3,6 +3,7 @@ package io.runink.agent;
 import io.runink.agent.command.CommandLauncher;
 import io.runink.agent.depot.FileFetcher;
 import io.runink.agent.depot.RunReplica;
+import io.runink.agent.grant.ErasedKeyFiles;
 import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.run.RunServices;
 import io.runink.agent.runtime.NodeRuntimes;
@@ -53,6 +54,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -189,6 +191,7 @@ public final class AgentFixture implements AutoCloseable {
                                 new RuntimeSettings(0, 1, Map.of()),
                                 Clock.systemUTC()),
                         SealedRepairs.of(folder, () -> null),
+                        new ErasedKeyFiles(kernel().home(), HomeReplica.NONE, Optional::empty),
                         new FileFetcher(
                                 folder.resolve("home"), HomeReplica.NONE, () -> null, () -> 0),
                         new RunReplica(kernel().home(), barn, replica),

@@ -12,6 +12,7 @@ import io.runink.api.deploy.RunCause;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
@@ -126,7 +127,7 @@ final class Audit {
                                     .inputs(Map.of(source.name(), dataset.toString()))
                                     .isolation(request.isolation())
                                     .parameters(request.parameters())
-                                    .again(cause.addedTo(Map.of()))
+                                    .again(InternalPurpose.AUDIT.addedTo(cause.addedTo(Map.of())))
                                     .dryRun(true)
                                     .rejections(rejections)
                                     .build()

@@ -130,6 +130,12 @@ final class LineageCommandTest implements LineageIndex {
     }
 
     @Test
+    void theProtectionByAnExpiredRunIsReportedAsUnknown() {
+        assertThat(bench.run("lineage", "out/sold.csv.email").err())
+                .contains(TraceError.PROTECTION_UNKNOWN.code(), "'Sell'");
+    }
+
+    @Test
     void groupsRunsOfDifferentPartitions() {
         for (int day = 1; day <= 3; day++) {
             flow("Daily", "d" + day, "lake/2026-12-0" + day + ".csv", List.of("all.csv"), Map.of());

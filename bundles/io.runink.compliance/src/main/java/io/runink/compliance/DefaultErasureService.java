@@ -2,11 +2,13 @@ package io.runink.compliance;
 
 import io.runink.compliance.erasure.ErasurePlanner;
 import io.runink.compliance.erasure.ErasureRequests;
+import io.runink.compliance.erasure.Suppressions;
 import io.runink.service.Caller;
 import io.runink.service.Services;
 import io.runink.service.compliance.ComplianceService;
 import io.runink.service.compliance.ErasureCertificate;
 import io.runink.service.compliance.ErasureList;
+import io.runink.service.compliance.ErasureList.ErasureSummary;
 import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.PersonReport;
@@ -49,5 +51,20 @@ public final class DefaultErasureService implements ErasureService {
     @Override
     public RejectedErasure reject(Caller caller, ErasureId id) {
         return new ErasureRequests(new ServiceContext(services, caller)).reject(id.erasure());
+    }
+
+    @Override
+    public ErasureSummary requestLift(Caller caller, ErasureId id) {
+        return new Suppressions(new ServiceContext(services, caller)).requestLift(id.erasure());
+    }
+
+    @Override
+    public ErasureSummary approveLift(Caller caller, ErasureId id) {
+        return new Suppressions(new ServiceContext(services, caller)).approveLift(id.erasure());
+    }
+
+    @Override
+    public ErasureSummary rejectLift(Caller caller, ErasureId id) {
+        return new Suppressions(new ServiceContext(services, caller)).rejectLift(id.erasure());
     }
 }

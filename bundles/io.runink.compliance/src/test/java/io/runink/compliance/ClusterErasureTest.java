@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
+import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
@@ -145,7 +146,9 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
 
         assertThat(approve().passed()).isTrue();
 
-        assertThat(changed).containsExactly(queue);
+        assertThat(changed).hasSize(2).endsWith(queue);
+        assertThat(changed.getFirst()).hasParent(bench.home.resolve("erasures/keys"));
+        assertThat(bench.warnings).extracting(Problem::code).contains("RNK-COMPLIANCE-012");
         assertThat(queue).content().doesNotContain("G1");
 
         // A node that missed the erasure imports the first corrections.
@@ -153,7 +156,7 @@ final class ClusterErasureTest implements HomeReplica, NodeLink {
         Path later = bench.replay("20260101-080000-2", run, Instant.now().plusSeconds(60));
         service.plan(bench.caller(), new ErasureQuery(GUEST, true, false));
 
-        assertThat(changed).containsExactly(queue, missed);
+        assertThat(changed).hasSize(3).endsWith(queue, missed);
         assertThat(missed).doesNotExist();
         assertThat(later).exists();
     }

@@ -48,8 +48,10 @@ import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.service.testing.Samples;
 import io.runink.service.testing.ServiceBench;
+import io.runink.support.Sha256;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -401,11 +403,16 @@ public final class ComplianceFixture extends ServiceBench {
 
         @Override
         public String digest(String user) {
-            return "user:" + user.hashCode();
+            return "user:" + Sha256.hex(user.getBytes(StandardCharsets.UTF_8)).substring(0, 32);
         }
     }
 
     private final class Requests implements ErasureLog {
+        @Override
+        public List<String> recover() {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public List<Erasure> all() {
             return List.copyOf(erasures.values());

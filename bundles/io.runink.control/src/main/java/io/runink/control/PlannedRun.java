@@ -9,6 +9,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.RunCause;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
@@ -131,7 +132,7 @@ record PlannedRun(
                 .resolved(uris(placed.run()), request.workspace().toAbsolutePath().toString())
                 .recorded(recordings == null ? "" : recordings.toString())
                 .accessible(request.access())
-                .rereading(RunCause.removedFrom(request.again()))
+                .rereading(InternalPurpose.removedFrom(RunCause.removedFrom(request.again())))
                 .partitioned(request.partition())
                 .replaying(request.replay())
                 .binding(bound());

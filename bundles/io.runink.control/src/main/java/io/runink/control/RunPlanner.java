@@ -22,6 +22,7 @@ import io.runink.api.node.NodeState;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.ClusterImage;
 import io.runink.api.plan.ClusterImage.AgentCapacity;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.plan.Usage;
@@ -256,8 +257,12 @@ final class RunPlanner {
         String digest = request.archive().digest();
         Engine engine = engine(request.engine());
         BarnImage image = store.image();
+        RequestBinder.checkDirectories(request, PlannedRun.written(dag, uris));
+        // Scratch directories are in the home, which may be below the directory of a connection.
         RequestBinder.checkOutputs(
-                PlannedRun.written(dag, uris),
+                PlannedRun.written(dag, uris).stream()
+                        .filter(it -> !InternalPurpose.scratch(it))
+                        .toList(),
                 herd,
                 image.herds().values(),
                 request.workspace(),

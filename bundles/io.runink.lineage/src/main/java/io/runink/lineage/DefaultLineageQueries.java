@@ -1,17 +1,28 @@
 package io.runink.lineage;
 
+import io.runink.api.error.Problem;
+import io.runink.api.error.RuninkException;
+import io.runink.api.lineage.DataFlow;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.lineage.ColumnProtection;
 import io.runink.service.lineage.LineageQueries;
+import io.runink.service.lineage.ProtectionQueries;
 import io.runink.service.lineage.Trace;
+import io.runink.service.lineage.TraceError;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -50,6 +61,7 @@ public final class DefaultLineageQueries implements LineageQueries {
                 links(up),
                 links(down),
                 more,
+                protection(context, trace, start),
                 start,
                 up,
                 down);
@@ -69,6 +81,41 @@ public final class DefaultLineageQueries implements LineageQueries {
     public Trace.Place locate(Caller caller, PlaceQuery query) {
         return new DatasetReference(new ServiceContext(services, caller), query.name())
                 .in(query.trace());
+    }
+
+    /** Explains the latest run of each pipeline that has written a column. */
+    private static List<ColumnProtection> protection(
+            ServiceContext context, Trace trace, Trace.Place place) {
+        String column = place.column();
+        if (column == null) {
+            return List.of();
+        }
+        Map<List<String>, DataFlow> latest = new LinkedHashMap<>();
+        trace.writers(place.dataset()).stream()
+                .filter(it -> it.at() != null && it.columns().containsKey(column))
+                .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.at())))
+                .forEach(it -> latest.put(List.of(it.herd(), it.pipeline()), it));
+        List<ColumnProtection> all = new ArrayList<>();
+        for (DataFlow flow : latest.values()) {
+            try {
+                all.addAll(
+                        context.need(ProtectionQueries.class)
+                                .explain(
+                                        context.caller(),
+                                        new ProtectionQueries.WrittenColumn(flow, column))
+                                .protections());
+            } catch (RuninkException e) {
+                Problem unknown =
+                        TraceError.PROTECTION_UNKNOWN.problem(
+                                "the protection by '"
+                                        + flow.pipeline()
+                                        + "' is unknown: "
+                                        + e.problems().getFirst().message(),
+                                "run the pipeline again");
+                context.caller().listener().warn(List.of(unknown));
+            }
+        }
+        return all;
     }
 
     private static List<LineageLink> links(Trace.@Nullable Found found) {

@@ -11,8 +11,10 @@ import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.cluster.ClusterAdmin;
+import io.runink.service.compliance.ComplianceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.provenance.ErasureLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,10 +134,23 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     }
 
     @Override
-    public ReplacedBarn restore(Caller caller, BackupFile request) {
+    public RestoredHome restore(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
-        return new ReplacedBarn(
-                storage(caller, "barn:restore").restore(request.file(), request.partial()));
+        ErasureLog erasures = services.need(ErasureLog.class);
+        Path former = storage(caller, "barn:restore").restore(request.file(), request.partial());
+        List<String> undone = erasures.recover();
+        if (!undone.isEmpty()) {
+            caller.listener()
+                    .warn(
+                            List.of(
+                                    ComplianceError.ERASURE_UNDONE.problem(
+                                            "the backup may contain rejected rows, logs and"
+                                                    + " history that these erasures deleted: "
+                                                    + String.join(", ", undone),
+                                            "request them again with 'runi compliance erase"
+                                                    + " --request'")));
+        }
+        return new RestoredHome(former, undone);
     }
 
     @Override

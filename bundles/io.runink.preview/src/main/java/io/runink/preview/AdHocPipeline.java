@@ -1,9 +1,5 @@
 package io.runink.preview;
 
-import io.runink.api.access.Action;
-import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
-import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
@@ -11,12 +7,13 @@ import io.runink.api.discover.ColumnProfile;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
 import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -224,8 +221,11 @@ final class AdHocPipeline {
     }
 
     private Result complete(List<Input> inputs, String steps, String contracts, boolean retain) {
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Path out = scratch.path().resolve("rows.json");
+            // The name of the sink makes the DAG unique.
+            Map<String, List<String>> name =
+                    Map.of("name", List.of(String.valueOf(scratch.path().getFileName())));
             Files.writeString(scratch.path().resolve(CONTRACTS), contracts);
             StringBuilder tags = new StringBuilder();
             inputs.forEach(it -> tags.append(source(it, scratch.path())));
@@ -236,7 +236,7 @@ final class AdHocPipeline {
                             + "\")\nFeature: Look\n\nScenario: Look\n"
                             + tags.append(steps)
                             + "  "
-                            + ScenarioTags.dataset("sink", "json://" + out, Map.of())
+                            + ScenarioTags.dataset("sink", "json://rows.json", name)
                             + "\n");
             DagCompiler.Compiled compiled =
                     context.compiler()
@@ -248,9 +248,6 @@ final class AdHocPipeline {
             DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
             try {
                 RunReport report = run(archive, scratch.path());
-                if (!report.status().equals(RunStatus.COMPLETED.text())) {
-                    throw new RuninkException(report.problems());
-                }
                 return new Result(archive.dag(), read(out), report);
             } finally {
                 if (!retain) {
@@ -263,23 +260,11 @@ final class AdHocPipeline {
     }
 
     private RunReport run(DagArchive archive, Path folder) {
-        record(archive);
+        InternalRuns runs = new InternalRuns(context, InternalPurpose.PREVIEW);
+        runs.register(herd, archive);
         RunRequest request =
                 new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder);
-        return context.run(request.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, ""))));
-    }
-
-    /**
-     * Records the DAG with the platform's rights: permission to start runs is sufficient for a
-     * generated pipeline.
-     */
-    void record(DagArchive archive) {
-        Barn barn = context.need(Barn.class);
-        if (context.who().kind() != Principal.Kind.OWNER
-                && barn.image().herds().containsKey(herd)
-                && context.may(Action.RUN_START, herd)) {
-            barn.submit(new BarnCommand.PutDag(herd, archive.dag().scenario(), archive.digest()));
-        }
+        return runs.complete(request.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, ""))));
     }
 
     private static List<String> read(Path out) throws IOException {

@@ -9,10 +9,11 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Requirement;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -59,7 +60,7 @@ final class ContractEnforcement {
             Map<String, List<String>> options,
             Contract contract,
             Set<Field> present) {
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             return run(address, options, counting(contract, present), scratch.path());
         } catch (RuninkException e) {
             throw new RuninkException(
@@ -89,27 +90,14 @@ final class ContractEnforcement {
                                 new DagCompiler.Request(
                                         "look.dsl", "", List.of(), pipeline.herd, folder))
                         .orThrow();
-        Path jar = folder.resolve("look.jar");
-        Files.write(jar, carrier.jar());
-        DagArchive plain = new DagArchive(carrier.dag(), carrier.digest(), jar);
-        Files.write(jar, context.compiler().rewrite(plain, with(carrier.dag(), contract)));
-        DagArchive archive = context.compiler().open(jar.toString(), jar).orThrow();
-        pipeline.record(archive);
+        InternalRuns runs = new InternalRuns(context, InternalPurpose.PREVIEW);
+        DagArchive archive = runs.derive(carrier, with(carrier.dag(), contract), folder);
+        runs.register(pipeline.herd, archive);
+        Path queue = folder.resolve("queue.json");
         RunReport report =
-                context.runInternal(
+                runs.complete(
                         new RunRequest(
-                                archive,
-                                Map.of(),
-                                Map.of(),
-                                null,
-                                true,
-                                true,
-                                folder.resolve("queue.json"),
-                                folder),
-                        null);
-        if (!report.status().equals(RunStatus.COMPLETED.text())) {
-            throw new RuninkException(report.problems());
-        }
+                                archive, Map.of(), Map.of(), null, true, true, queue, folder));
         SortedMap<String, Long> violations = new TreeMap<>();
         report.rules().forEach(it -> violations.merge(it.rule(), it.rows(), Long::sum));
         return violations;

@@ -16,6 +16,7 @@ import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -140,7 +141,7 @@ public final class DefaultBucketQueues implements BucketQueues {
                 edit.lines().entrySet().stream()
                         .map(it -> it.getKey() + " " + it.getValue())
                         .toList();
-        try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Path _ =
                     run(
                             context,
@@ -158,7 +159,7 @@ public final class DefaultBucketQueues implements BucketQueues {
             throws IOException {
         Map<String, Path> copies = new TreeMap<>();
         boolean versions = false;
-        try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home());
+        try (TemporaryFolder scratch = InternalRuns.scratch(context);
                 BufferedReader rows =
                         Files.newBufferedReader(
                                 run(context, run, prefix, List.of(), scratch.path()))) {

@@ -13,6 +13,7 @@ import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.Services;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.SampleFile;
@@ -135,7 +136,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         SampleFile sample = SampleFile.of(request.name(), request.extension());
         var location =
                 new DatasetLocation(herd, sample.name(), DraftScenario.options(request.options()));
-        try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Path file = Files.copy(request.file().path(), scratch.path().resolve(sample.name()));
             var address = new ResolvedDataset.InFile(new DatasetUri(sample.scheme(), file));
             Inferred inferred =

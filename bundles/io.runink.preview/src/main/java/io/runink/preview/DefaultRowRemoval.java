@@ -9,6 +9,7 @@ import io.runink.api.run.RunReport;
 import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.Services;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -50,11 +51,12 @@ public final class DefaultRowRemoval implements RowRemoval {
                         List.of("catalogue"),
                         ErasureWork.TABLES,
                         List.of(Base64.getEncoder().encodeToString(Json.bytes(work))));
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        ServiceContext context = new ServiceContext(services, caller);
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Path out = scratch.path().resolve("rows.json");
             RunReport _ =
                     InternalPipeline.run(
-                            new AdHocPipeline(new ServiceContext(services, caller), tables.herd()),
+                            new AdHocPipeline(context, tables.herd()),
                             scratch.path(),
                             work.tables().getFirst().uri(),
                             "json://" + out,
@@ -106,7 +108,7 @@ public final class DefaultRowRemoval implements RowRemoval {
         Map<String, List<String>> sink = new TreeMap<>(copy.sink().options());
         sink.keySet().removeAll(List.of("mode", "partition"));
         ServiceContext context = new ServiceContext(services, caller);
-        try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             // A run that writes elsewhere would count as a pipeline of the herd.
             Path out = scratch.path().resolve("copy");
             RunReport.Rows rows =

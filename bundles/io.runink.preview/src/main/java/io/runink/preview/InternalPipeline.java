@@ -6,12 +6,12 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
-import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,21 +94,12 @@ final class InternalPipeline {
                                 new DagCompiler.Request(
                                         "erase.dsl", "", List.of(), pipeline.herd, folder))
                         .orThrow();
-        Path jar = Files.write(folder.resolve("erase.jar"), plain.jar());
-        DagArchive compiled = new DagArchive(plain.dag(), plain.digest(), jar);
-        Files.write(jar, compiler.rewrite(compiled, edit.apply(plain.dag())));
-        DagArchive archive = compiler.open(jar.toString(), jar).orThrow();
-        pipeline.record(archive);
+        InternalRuns runs = new InternalRuns(pipeline.context, InternalPurpose.ERASURE);
+        DagArchive archive = runs.derive(plain, edit.apply(plain.dag()), folder);
+        runs.register(pipeline.herd, archive);
         try {
-            RunReport report =
-                    pipeline.context.runInternal(
-                            new RunRequest(
-                                    archive, Map.of(), Map.of(), null, true, false, null, folder),
-                            null);
-            if (!report.status().equals(RunStatus.COMPLETED.text())) {
-                throw new RuninkException(report.problems());
-            }
-            return report;
+            return runs.complete(
+                    new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder));
         } finally {
             // The pipeline must not be run again without an approval.
             pipeline.context.deleteFile(

@@ -8,14 +8,21 @@ import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.LostRows;
 import io.runink.service.provenance.Removal;
 import io.runink.support.Sha256;
+import io.runink.support.erasure.DigestKey;
+import io.runink.support.erasure.ErasedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -37,12 +44,9 @@ public final class DefaultErasureLog implements ErasureLog {
 
     @Override
     public List<Erasure> all() {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
         List<Erasure> all = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(it -> it.toString().endsWith(EXTENSION)).toList()) {
+        try {
+            for (Path file : files(folder, EXTENSION)) {
                 all.add(Json.read(Files.readAllBytes(file), Erasure.class));
             }
         } catch (IOException e) {
@@ -67,6 +71,92 @@ public final class DefaultErasureLog implements ErasureLog {
                             AtomicFile.write(file, file.toString(), Json.bytes(erasure));
                             return erasure;
                         });
+    }
+
+    /** Earlier restores count too, because one of them may have been interrupted. */
+    @Override
+    public List<String> recover() {
+        Path home = services.kernel().home();
+        List<String> undone = new ArrayList<>();
+        try (Stream<Path> files = Files.list(home.resolve("barn"))) {
+            for (Path former :
+                    files.filter(it -> String.valueOf(it.getFileName()).startsWith("former-"))
+                            .sorted(Comparator.reverseOrder())
+                            .toList()) {
+                undone.addAll(recover(former, home));
+            }
+        } catch (IOException e) {
+            throw AtomicFile.unreadable("the erasures in '" + home.resolve("barn") + "'", e);
+        }
+        return undone;
+    }
+
+    private List<String> recover(Path former, Path home) throws IOException {
+        Map<String, Erasure> known =
+                all().stream().collect(Collectors.toMap(Erasure::id, it -> it));
+        List<Erasure> newer = new ArrayList<>();
+        List<String> undone = new ArrayList<>();
+        for (Path file : files(former.resolve(folder.getFileName()), EXTENSION)) {
+            String id = String.valueOf(file.getFileName()).replace(EXTENSION, "");
+            try {
+                Optional.of(Json.read(Files.readAllBytes(file), Erasure.class))
+                        .filter(it -> isNewer(it, known.get(id)))
+                        .ifPresent(newer::add);
+            } catch (IOException | IllegalArgumentException _) {
+                // Damage is a likely reason for the restore, so it must not hide the other
+                // erasures.
+                if (!known.containsKey(id)) {
+                    undone.add(id);
+                }
+            }
+        }
+        Set<String> ids = newer.stream().map(Erasure::id).collect(Collectors.toSet());
+        // The keys come first, because a recorded erasure is not copied again.
+        for (Path file : files(former.resolve(DigestKey.DIRECTORY), DigestKey.EXTENSION)) {
+            copyKeys(file, ids, home.resolve(former.relativize(file)));
+        }
+        for (Erasure it : newer) {
+            // The home is standalone now, and its replica has stopped.
+            Erasure marked =
+                    it.approved() == null
+                            ? it
+                            : (it.finished() == null ? it.done(it.left()) : it)
+                                    .undone(Instant.now());
+            AtomicFile.write(file(it.id()), file(it.id()).toString(), Json.bytes(marked));
+        }
+        newer.stream().filter(it -> it.approved() != null).forEach(it -> undone.add(it.id()));
+        return undone;
+    }
+
+    private static void copyKeys(Path file, Set<String> ids, Path target) throws IOException {
+        ErasedKeys keys;
+        try {
+            keys = ErasedKeys.read(file).only(ids::contains);
+        } catch (IOException _) {
+            // The erasures are still reported as undone, and are listed without a suppression.
+            return;
+        }
+        if (!keys.scopes().isEmpty()) {
+            AtomicFile.write(target, target.toString(), ErasedKeys.read(target).with(keys).bytes());
+        }
+    }
+
+    private static List<Path> files(Path directory, String extension) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(it -> it.toString().endsWith(extension)).toList();
+        }
+    }
+
+    /** A request that only awaits approval is useless without its key, which was in the vault. */
+    private static boolean isNewer(Erasure former, @Nullable Erasure restored) {
+        return restored == null
+                ? former.approved() != null
+                : restored.finished() == null
+                        && (former.finished() != null
+                                || (former.approved() != null && restored.approved() == null));
     }
 
     @Override

@@ -185,6 +185,10 @@ final class PartTask {
         Set<String> onEngine = Set.copyOf(plan.nodes());
         Set<String> nodes = reached();
         grant(reading(Path.of(work.code())), Endpoint.Role.CODE, "", "", "", 0);
+        if (all.endpoints().stream().anyMatch(it -> it.role() == Endpoint.Role.ERASED_KEYS)) {
+            Path erased = PartWork.erasedKeys(Path.of(work.code()));
+            grant(reading(erased), Endpoint.Role.ERASED_KEYS, "", "", "", 0);
+        }
         boolean reads = dag.node(source.source()) instanceof Node.Source;
         if (reads) {
             grant(

@@ -1,5 +1,6 @@
 package io.runink.spill;
 
+import io.runink.support.SipHash;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 

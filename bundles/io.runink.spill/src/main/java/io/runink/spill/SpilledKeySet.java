@@ -1,6 +1,7 @@
 package io.runink.spill;
 
 import io.runink.spi.spill.Spill;
+import io.runink.support.SipHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,4 +1,8 @@
-package io.runink.spill;
+package io.runink.support;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /**
  * Computes 128-bit fingerprints with keyed SipHash-2-4, as defined by the authors' reference
@@ -6,7 +10,10 @@ package io.runink.spill;
  * probability of about n²/2¹²⁹, or 1.5 in 10²¹ for a billion inputs, and inputs cannot be crafted
  * to cluster.
  */
-final class SipHash {
+public final class SipHash {
+
+    private static final VarHandle LONG =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final long key0;
     private final long key1;
@@ -14,23 +21,23 @@ final class SipHash {
     private long low;
 
     /** Creates a hasher with the given key. */
-    SipHash(long key0, long key1) {
+    public SipHash(long key0, long key1) {
         this.key0 = key0;
         this.key1 = key1;
     }
 
     /** Returns the first 64 bits of the last computed fingerprint. */
-    long high() {
+    public long high() {
         return high;
     }
 
     /** Returns the last 64 bits of the last computed fingerprint. */
-    long low() {
+    public long low() {
         return low;
     }
 
     /** Computes the fingerprint of an array range. */
-    void compute(byte[] bytes, int offset, int length) {
+    public void compute(byte[] bytes, int offset, int length) {
         // Use local variables, since fields would be stored and loaded at every step.
         long v0 = key0 ^ 0x736f6d6570736575L;
         long v1 = key1 ^ 0x646f72616e646f6dL ^ 0xee;
@@ -40,7 +47,7 @@ final class SipHash {
         for (int i = 0; i <= words; i++) {
             long word =
                     i < words
-                            ? RowBytes.getLong(bytes, offset + 8 * i)
+                            ? word(bytes, offset + 8 * i)
                             : rest(bytes, offset + 8 * words, length);
             v3 ^= word;
             for (int round = 0; round < 2; round++) {
@@ -79,7 +86,7 @@ final class SipHash {
      * Returns the 64-bit SipHash-1-3 of an array range, which the hash tables of Rust and Python
      * also use against hash flooding. It is for tables that compare the keys themselves.
      */
-    long hash(byte[] bytes, int offset, int length) {
+    public long hash(byte[] bytes, int offset, int length) {
         long v0 = key0 ^ 0x736f6d6570736575L;
         long v1 = key1 ^ 0x646f72616e646f6dL;
         long v2 = key0 ^ 0x6c7967656e657261L;
@@ -89,7 +96,7 @@ final class SipHash {
         for (int i = 0; i <= words + 3; i++) {
             long word = 0;
             if (i < words) {
-                word = RowBytes.getLong(bytes, offset + 8 * i);
+                word = word(bytes, offset + 8 * i);
             } else if (i == words) {
                 word = rest(bytes, offset + 8 * words, length);
             } else if (i == words + 1) {
@@ -115,11 +122,15 @@ final class SipHash {
         long word = (long) length << 56;
         int rest = length & 7;
         if (from <= bytes.length - 8) {
-            return word | (RowBytes.getLong(bytes, from) & ((1L << (8 * rest)) - 1));
+            return word | (word(bytes, from) & ((1L << (8 * rest)) - 1));
         }
         for (int i = 0; i < rest; i++) {
             word |= (bytes[from + i] & 0xFFL) << (8 * i);
         }
         return word;
+    }
+
+    private static long word(byte[] bytes, int offset) {
+        return (long) LONG.get(bytes, offset);
     }
 }

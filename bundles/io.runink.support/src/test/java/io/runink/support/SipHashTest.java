@@ -1,4 +1,4 @@
-package io.runink.spill;
+package io.runink.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

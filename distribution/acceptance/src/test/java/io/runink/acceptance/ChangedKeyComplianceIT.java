@@ -37,10 +37,11 @@ final class ChangedKeyComplianceIT {
                 Scenario: Readers
                   @source("csv://in.csv", contract="Reader")
                   %s
-                  @sink("csv://out/", mode="append", reveal=[%s])
+                  @sink("csv://out/", mode="append"%s)
                   @dlq("json://rejected/", mode="append")
                 """
-                        .formatted(herd, steps, reveal));
+                        .formatted(
+                                herd, steps, reveal.isEmpty() ? "" : ", reveal=[" + reveal + "]"));
         return runi.run("run", "--scenario", "a.dsl", "--json")
                 .exits(0)
                 .json()
@@ -60,6 +61,42 @@ final class ChangedKeyComplianceIT {
         runi.run("quarantine", "replay", run, "--set", "email = email.replace('#', '@')").exits(0);
 
         assertThat(notCertified("key-replayed").at("/rows/erasable").asInt()).isOne();
+    }
+
+    @Test
+    void aMaskedKeyThatAReplayComputedIsAGap() throws IOException {
+        String run = run("key-computed", "zoe#example.org", "@step(\"mask\", \"email\")", "");
+        runi.run("quarantine", "replay", run, "--set", "email = email.replace('#', '@')").exits(0);
+
+        assertThat(notCertified("key-computed").path("unsearched").toString())
+                .contains("a replay has computed keys");
+    }
+
+    @Test
+    void aMaskedKeyThatWasCorrectedIsErasedWithItsCorrection() throws IOException {
+        String run = run("key-corrected", "zoe#example.org", "@step(\"mask\", \"email\")", "");
+        runi.write(
+                "fixes.json",
+                runi.run("quarantine", run)
+                        .out()
+                        .replace("\"email\":\"***\"", "\"email\":\"" + ZOE + "\""));
+        runi.run("quarantine", "replay", run, "--file", "fixes.json").exits(0);
+
+        JsonNode plan =
+                runi.run(
+                                "compliance",
+                                "erase",
+                                ZOE,
+                                "--request",
+                                "--herd",
+                                "key-corrected",
+                                "--json")
+                        .json();
+        JsonNode certificate =
+                runi.run("compliance", "approve", plan.path("request").asText(), "--json").json();
+
+        assertThat(certificate.path("deleted").findValuesAsText("what"))
+                .contains("output", "rejected", "corrections");
     }
 
     @Test

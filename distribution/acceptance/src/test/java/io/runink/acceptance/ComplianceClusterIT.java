@@ -98,6 +98,9 @@ final class ComplianceClusterIT {
                 .hasSameTextualContentAs(copy);
         assertThat(copy).content().contains("C3").doesNotContain("C10001");
 
+        // The worker runs the pipeline, and has received the person's digest.
+        assertThat(first.run("run", "--scenario", "a.dsl").exits(0).toString())
+                .contains("suppressed 2 rows");
         first.run("nodes", "resume", "n1").exits(0);
         partitionsAreStagedOnce(first);
         second.run("server", "stop").exits(0);

@@ -139,6 +139,26 @@ final class MaskApprovalIT {
     }
 
     @Test
+    void lineageNamesTheApproverOfAnExemption() throws IOException {
+        String weak = "@step(\"mask\", \"email\", with=\"partial\")\n";
+        write(first, "exempt", "exempt@1.0.0", MASKED, weak + SINK);
+        as("bob", first, remedy(compile(first))).exits(0);
+        as("alice", first, "run --scenario p.dsl").exits(0);
+        String bob =
+                first.run("log", "list", "--who", "bob", "--json")
+                        .exits(0)
+                        .json()
+                        .findValuesAsText("who")
+                        .getFirst();
+
+        assertThat(first.run("lineage", "exempt.json.email").exits(0).out())
+                .contains(
+                        "partial, from exempt.email, which requires redact", "approved by " + bob);
+        assertThat(as("alice", first, "lineage exempt.json.email").exits(0).out())
+                .contains("; approved on ");
+    }
+
+    @Test
     void anApprovalAppliesOnlyToTheReviewedContent() throws IOException {
         write(first, "lead", "lead@1.0.0", "String note, " + MASKED, MASK + SINK);
         compile(first).exits(0);

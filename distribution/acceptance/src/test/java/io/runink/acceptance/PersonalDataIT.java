@@ -7,6 +7,7 @@ import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,12 @@ final class PersonalDataIT {
                 @Contract(id = "contact", version = "1.0.0")
                 @Label(name = "subject-key", value = "cid")
                 record Contact(String cid, @Pii String phone, String seat) {}
+
+                @Contract(id = "renamed", version = "1.0.0")
+                record Renamed(String cid, String number) {}
+
+                @Contract(id = "short", version = "1.0.0")
+                record Brief(@Length(max = 1) String cid, String reach) {}
 
                 @Step("Fill")
                 static Person fill(Person it) { return new Person(it.id(), it.email(), it.email()); }
@@ -104,6 +111,80 @@ final class PersonalDataIT {
         assertThat(herd.run("compliance", "masking").exits(1).out())
                 .containsPattern("weak.csv +email +generalize")
                 .contains("requires 'redact'");
+        assertThat(herd.runi().run("lineage", "weak.csv.email").exits(0).out())
+                .containsPattern(
+                        "weak +exposed +generalize to 64, from person.email, which requires redact; the mask is too weak");
+    }
+
+    @Test
+    void lineageExplainsMaskedRevealedAndPossibleValues() throws IOException {
+        run("filled", PEOPLE + "@step(\"Fill\")\n@step(\"mask\")\n");
+        herd.runi().write("contacts.csv", "cid,phone,seat\n42,555-0100,north\n");
+        herd.runi()
+                .write(
+                        "open.dsl",
+                        """
+                        @contract("Rows.java")
+                        Scenario: open
+                        @source("csv://contacts.csv", contract="Contact")
+                        @step("rename", number="phone")
+                        @sink("csv://open.csv", reveal="number")
+                        """);
+        herd.complete("open.dsl");
+
+        assertThat(protection("filled.csv.email")).contains("redact, from person.email");
+        assertThat(protection("filled.csv.note"))
+                .containsExactly(
+                        "unmasked, possibly from person.email, which requires redact; code that is not analyzed receives the values");
+        assertThat(protection("open.csv.number"))
+                .containsExactly(
+                        "unmasked, from contact.phone; the sink's 'reveal' or role permits that");
+        assertThat(protection("open.csv.seat")).isEmpty();
+    }
+
+    @Test
+    void rejectedRowsHideAColumnThatTwoQueriesRenamed() throws IOException {
+        herd.runi().write("contacts.csv", "cid,phone,seat\n42,555-0100,north\n");
+        run(
+                "twice",
+                """
+                @source("csv://contacts.csv", contract="Contact")
+                @step("sql", "SELECT cid, phone AS number FROM input", contract="Renamed", name="first")
+                @step("sql", "SELECT cid, number AS reach FROM input", contract="Brief", name="second")
+                @step("mask", "reach")
+                @dlq("json://rejected.json")
+                """);
+
+        assertThat(folder.resolve("rejected.json"))
+                .content()
+                .contains("42")
+                .doesNotContain("555-0100");
+    }
+
+    private List<String> protection(String column) {
+        return herd.runi()
+                .run("lineage", column, "--json")
+                .exits(0)
+                .json()
+                .path("protection")
+                .findValuesAsText("text");
+    }
+
+    @Test
+    void aRunCannotHideInADirectoryThatResemblesAnInternalOne() throws IOException {
+        run("masked", PEOPLE + "@step(\"mask\")\n");
+        String[] run = {"run", "--scenario", "masked.dsl", "--output"};
+
+        assertThat(
+                        herd.run(
+                                        Trade.concat(
+                                                new String[] {"sink=csv://runink-scratch1/a.csv"},
+                                                run))
+                                .exits(3)
+                                .err())
+                .contains("RNK-CONTROL-042");
+        herd.run(Trade.concat(new String[] {"sink=csv://runink-scratchpad/a.csv"}, run)).exits(0);
+        assertThat(herd.run("compliance", "find", "42").out()).contains("runink-scratchpad/a.csv");
     }
 
     @Test

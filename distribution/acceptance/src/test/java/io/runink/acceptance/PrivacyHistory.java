@@ -83,7 +83,16 @@ final class PrivacyHistory {
                     runi.run("compliance", "approve", plan.path("request").asText(), "--json");
             responses.append(approval.out());
             require(approval.exit() <= 1, "the approval failed: " + approval);
-            requireRetained(before, search());
+            Map<String, Set<String>> erased = search();
+            requireRetained(before, erased);
+            if (!held && random.nextBoolean()) {
+                running.forEach(it -> run(it.name));
+                search().forEach((place, markers) ->
+                        require(
+                                !hasPerson(markers)
+                                        || hasPerson(erased.getOrDefault(place, Set.of())),
+                                "the erased person has returned to " + place));
+            }
         }
         writeSources(false);
         running.forEach(it -> run(it.name));

@@ -140,7 +140,7 @@ final class TableComplianceIT {
         assertThat(rows(certificate.path("deleted"), "file"))
                 .containsExactlyInAnyOrder("guests 1", "stays 2", "masked 1");
         assertThat(rows(certificate.path("left"), "dataset")).containsExactly("source 1");
-        assertThat(certificate.at("/left/0/why").asText()).endsWith("will load them again");
+        assertThat(certificate.at("/left/0/why").asText()).endsWith("must delete them");
         assertThat(certificate.toString()).doesNotContain("g-ada");
         assertThat(server.query("SELECT guest FROM inn_guests")).containsExactly("g-bob");
         assertThat(server.query("SELECT id FROM inn_stays UNION ALL SELECT id FROM inn_masked"))

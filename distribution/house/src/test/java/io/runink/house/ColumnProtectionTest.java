@@ -43,7 +43,6 @@ final class ColumnProtectionTest {
             compile.typing.ShapeInference
             compliance.pipeline.PersonalColumn
             compliance.pipeline.PipelineRun
-            compliance.pipeline.SubjectKey
             lineage.catalog.DatasetSchema
             preview.ContractEnforcement
             preview.DefaultRowRemoval

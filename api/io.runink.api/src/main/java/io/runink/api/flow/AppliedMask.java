@@ -43,6 +43,11 @@ public record AppliedMask(
                 column.masking() != null);
     }
 
+    /** Returns the mask that a contract requires for a column; empty if any mask is sufficient. */
+    public static Optional<AppliedMask> required(Field column) {
+        return Optional.of(of(column, Map.of())).filter(AppliedMask::specified);
+    }
+
     private static Optional<String> first(Map<String, List<String>> arguments, String name) {
         return arguments.getOrDefault(name, List.of()).stream().findFirst();
     }

@@ -142,15 +142,18 @@ public final class ColumnLabels {
 
     /** Returns whether an origin is a column that its contract lists in {@code subject-key}. */
     public boolean subjectKey(ColumnOrigin origin) {
-        Map<String, String> labels = contract(origin).labels();
-        String keys = labels.getOrDefault("subjectKey", labels.getOrDefault("subject-key", ""));
-        Field field = origin.field();
-        return Stream.of(keys.split("[,\\s]+", -1))
-                .map(ColumnLabels::fold)
-                .anyMatch(it ->
-                        it.equals(fold(field.name()))
-                                || (field.sourceName() != null
-                                        && it.equals(fold(field.sourceName()))));
+        return SubjectScope.declared(contract(origin)).stream()
+                .anyMatch(it -> it.name().equals(origin.field().name()));
+    }
+
+    /** Returns the reason for the legal hold on a node's rows; empty if there is none. */
+    public String held(Node node) {
+        return governing(node).stream()
+                .map(Contract::labels)
+                .map(it -> it.getOrDefault("legalHold", it.getOrDefault("legal-hold", "")))
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** Normalizes a name as sources do: without case, spaces, hyphens and underscores. */

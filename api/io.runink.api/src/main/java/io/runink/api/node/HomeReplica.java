@@ -34,6 +34,16 @@ public interface HomeReplica {
     }
 
     /**
+     * Returns whether the files of a directory are current. Unlike {@link #sync}, it does not wait
+     * for other files.
+     *
+     * @param directory relative to the home
+     */
+    default boolean isCurrent(String directory) {
+        return sync().stream().noneMatch(it -> it.startsWith(directory + "/"));
+    }
+
+    /**
      * Publishes files that are written once or by one node. Returns when a majority of the voting
      * nodes has synced them and the Barn lists them. If they cannot be copied, this method throws,
      * and the node retries in the background.

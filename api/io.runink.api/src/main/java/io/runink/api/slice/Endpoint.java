@@ -68,7 +68,10 @@ public record Endpoint(Role role, String from, String to, String uri, long bytes
          * Requests temporary credentials of the role whose ARN is {@code from}: a datagram socket.
          * The agent responds to each message with {@link RoleCredentials}.
          */
-        CREDENTIALS
+        CREDENTIALS,
+
+        /** The digests of erased persons' keys, whose rows the slice omits: readable, sealed. */
+        ERASED_KEYS
     }
 
     public Endpoint {

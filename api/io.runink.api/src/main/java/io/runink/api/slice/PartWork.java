@@ -1,12 +1,14 @@
 package io.runink.api.slice;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The work of tasks that either process the rows of parts or resolve keys across all parts.
  *
- * @param claim the claim for all nodes on the engine, without endpoints; null to resolve keys
+ * @param claim the claim for all nodes on the engine, without datasets and edges; null to resolve
+ *     keys
  * @param nodes the nodes of this stage
  * @param folder the output directory
  * @param code the file with the DAG's classes
@@ -32,5 +34,10 @@ public record PartWork(
         parts = List.copyOf(parts);
         keys = List.copyOf(keys);
         masked = List.copyOf(masked);
+    }
+
+    /** Returns the file with the erased keys, given the one with the DAG's classes. */
+    public static Path erasedKeys(Path code) {
+        return code.resolveSibling("erased.keys");
     }
 }

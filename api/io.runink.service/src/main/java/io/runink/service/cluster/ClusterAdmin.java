@@ -58,6 +58,15 @@ public interface ClusterAdmin {
     /** The directory to which the Barn's previous files were moved. */
     record ReplacedBarn(Path former) {}
 
+    /**
+     * The result of a restore.
+     *
+     * @param former the directory to which the previous files were moved
+     * @param undoneErasures the IDs of the erasures that were approved after the backup, as far as
+     *     the home had recorded them
+     */
+    record RestoredHome(Path former, List<String> undoneErasures) {}
+
     record FirstNode(String name, String listen, Map<String, String> labels) {}
 
     record CreatedCluster(String node, String listen, Path invitation) {}
@@ -118,7 +127,7 @@ public interface ClusterAdmin {
 
     StoreInUse leaveStore(Caller caller);
 
-    ReplacedBarn restore(Caller caller, BackupFile request);
+    RestoredHome restore(Caller caller, BackupFile request);
 
     /** Discards this node's state, so that it is replicated from the others at the next start. */
     ReplacedBarn rebuild(Caller caller);

@@ -15,7 +15,12 @@ public enum ComplianceError implements ErrorCode {
     ERASURE_BEGUN("006", ExitStatus.REFUSED),
     RUN_OPEN("007", ExitStatus.REFUSED),
     ERASURE_RUNNING("008", ExitStatus.REFUSED),
-    SUBJECT_UNCLEAR("009", ExitStatus.BAD_INPUT);
+    SUBJECT_UNCLEAR("009", ExitStatus.BAD_INPUT),
+    NO_LIFT("010", ExitStatus.REFUSED),
+    /** A warning. */
+    ERASURE_UNDONE("011", ExitStatus.FINDINGS),
+    /** A warning. */
+    OLDER_NODE("012", ExitStatus.FINDINGS);
 
     private final String number;
     private final ExitStatus exit;
@@ -44,7 +49,7 @@ public enum ComplianceError implements ErrorCode {
     public ErrorCategory category() {
         return switch (this) {
             case NO_ERASURE -> ErrorCategory.NOT_FOUND;
-            case ERASURE_BEGUN, RUN_OPEN, ERASURE_RUNNING -> ErrorCategory.CONFLICT;
+            case ERASURE_BEGUN, RUN_OPEN, ERASURE_RUNNING, NO_LIFT -> ErrorCategory.CONFLICT;
             default -> ErrorCode.super.category();
         };
     }

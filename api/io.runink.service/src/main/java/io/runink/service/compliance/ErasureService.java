@@ -1,6 +1,7 @@
 package io.runink.service.compliance;
 
 import io.runink.service.Caller;
+import io.runink.service.compliance.ErasureList.ErasureSummary;
 
 /** Finds and erases a person's data (GDPR, articles 15 and 17). No response contains row values. */
 public interface ErasureService {
@@ -50,4 +51,13 @@ public interface ErasureService {
 
     /** Rejects a request that has not been approved. Idempotent. */
     RejectedErasure reject(Caller caller, ErasureId id);
+
+    /** Requests that runs load an erased person's rows again. */
+    ErasureSummary requestLift(Caller caller, ErasureId id);
+
+    /** Approves another user's request to lift a suppression. Idempotent. */
+    ErasureSummary approveLift(Caller caller, ErasureId id);
+
+    /** Rejects or withdraws a request to lift a suppression. */
+    ErasureSummary rejectLift(Caller caller, ErasureId id);
 }

@@ -59,9 +59,10 @@ public record PersonalDataReport(
     }
 
     /**
-     * Columns of an output to which a function or program may have copied personal data.
+     * Columns of an output to which a function, program or task may have copied personal data.
      *
-     * @param origin the source or step, and its personal column
+     * @param columns empty for a task, whose columns are unknown
+     * @param origin the source or step, and its personal column; for a task, a description
      */
     public record PossibleExposure(
             String herd,

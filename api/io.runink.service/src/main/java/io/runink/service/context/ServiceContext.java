@@ -122,11 +122,11 @@ public record ServiceContext(Services services, Caller caller) {
      */
     public RunReport run(RunRequest request, @Nullable Duration wait) {
         DagStore.rejectInternal(request.archive().dag());
-        return runInternal(request, wait);
+        return runUnchecked(request, wait);
     }
 
-    /** Runs a pipeline that the calling service derived; see {@link DagStore#INTERNAL}. */
-    public RunReport runInternal(RunRequest request, @Nullable Duration wait) {
+    /** Also runs a pipeline that {@link InternalRuns} has derived. */
+    RunReport runUnchecked(RunRequest request, @Nullable Duration wait) {
         DagArchive archive = request.archive();
         RunRequest placed =
                 archive.dag().herd().isEmpty() && request.replay() == null

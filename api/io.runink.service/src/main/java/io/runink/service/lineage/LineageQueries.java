@@ -64,6 +64,7 @@ public interface LineageQueries {
      * The lineage of a dataset or column. The last components are for text output.
      *
      * @param more whether links were omitted
+     * @param protection how the pipelines that write the column protect it; empty for a dataset
      * @param upstream null if that direction was not requested, as for {@code downstream}
      */
     record LineageGraph(
@@ -73,6 +74,7 @@ public interface LineageQueries {
             List<LineageLink> up,
             List<LineageLink> down,
             boolean more,
+            List<ColumnProtection> protection,
             @JsonIgnore Trace.Place start,
             @JsonIgnore Trace.@Nullable Found upstream,
             @JsonIgnore Trace.@Nullable Found downstream) {}

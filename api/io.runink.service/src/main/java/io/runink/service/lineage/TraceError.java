@@ -10,7 +10,9 @@ public enum TraceError implements ErrorCode {
     UNKNOWN("001"),
     SEVERAL("002"),
     NO_COLUMN("003"),
-    PIPELINE_UNKNOWN("004");
+    PIPELINE_UNKNOWN("004"),
+    /** A warning. */
+    PROTECTION_UNKNOWN("005");
 
     private final String number;
 

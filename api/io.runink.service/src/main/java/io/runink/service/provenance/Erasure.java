@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     places that no attempt has reached
  * @param finished null until the erasure is complete or rejected
  * @param compared the columns that are compared with the key; empty in records of earlier versions
+ * @param lift the request to load the person again; null if there is none
+ * @param restored when a backup from before the erasure was restored; null if none was
  */
 public record Erasure(
         String id,
@@ -37,7 +39,22 @@ public record Erasure(
         List<Deleted> deleted,
         List<Left> left,
         @Nullable Instant finished,
-        List<String> compared) {
+        List<String> compared,
+        @Nullable Lift lift,
+        @Nullable Instant restored) {
+
+    /**
+     * A request to end the suppression of the person's rows.
+     *
+     * @param requester identifies the user in {@code askedBy} regardless of the case of the name
+     * @param approvedBy null until the request is approved
+     */
+    public record Lift(
+            String askedBy,
+            String requester,
+            Instant asked,
+            @Nullable String approvedBy,
+            @Nullable Instant approved) {}
 
     /**
      * Rows that Runink does not delete itself.
@@ -122,7 +139,9 @@ public record Erasure(
                 List.of(),
                 List.of(),
                 null,
-                compared);
+                compared,
+                null,
+                null);
     }
 
     /** Returns the state as one word, for lists. */
@@ -131,6 +150,11 @@ public record Erasure(
             return finished == null ? "waits" : "rejected";
         }
         return finished == null ? "unfinished" : "done";
+    }
+
+    /** Returns whether another erasure has the same herd, key, column and kinds of subject. */
+    public boolean samePerson(Erasure other) {
+        return herd.equals(other.herd) && subject.equals(other.subject);
     }
 
     /** Records an approval. Only the first one counts. */
@@ -171,6 +195,36 @@ public record Erasure(
         return leaving(others, null);
     }
 
+    /** Records a request to lift the suppression, or its decision; null to withdraw it. */
+    public Erasure lifting(@Nullable Lift request) {
+        return marked(request, restored);
+    }
+
+    /** Records that a backup has restored what the erasure deleted in the home. */
+    public Erasure undone(Instant when) {
+        return marked(lift, when);
+    }
+
+    private Erasure marked(@Nullable Lift request, @Nullable Instant undone) {
+        return new Erasure(
+                id,
+                herd,
+                subject,
+                askedBy,
+                asked,
+                rows,
+                approvedBy,
+                approved,
+                staged,
+                removals,
+                deleted,
+                left,
+                finished,
+                compared,
+                request,
+                undone);
+    }
+
     private Erasure leaving(List<Left> others, @Nullable Instant end) {
         return new Erasure(
                 id,
@@ -186,7 +240,9 @@ public record Erasure(
                 deleted,
                 others,
                 end,
-                compared);
+                compared,
+                lift,
+                restored);
     }
 
     private Erasure with(
@@ -197,6 +253,6 @@ public record Erasure(
             List<Deleted> gone) {
         return new Erasure(
                 id, herd, subject, askedBy, asked, rows, by, when, copies, lost, gone, left, null,
-                compared);
+                compared, lift, restored);
     }
 }

@@ -20,6 +20,14 @@ public interface ErasureLog {
     /** Stores an erasure, replacing its previous state, and returns it. */
     Erasure save(Erasure erasure);
 
+    /**
+     * Completes a restore: copies the erasures that the backup lacks, and their suppressed keys,
+     * from the files that were replaced. Idempotent.
+     *
+     * @return the IDs of the approved ones, whose deletions in the home have been undone
+     */
+    List<String> recover();
+
     /** Deletes the record of an erasure, if there is one. */
     void remove(String id);
 

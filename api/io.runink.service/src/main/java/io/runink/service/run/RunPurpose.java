@@ -1,10 +1,10 @@
 package io.runink.service.run;
 
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The purpose of a run, derived from its record. */
@@ -22,10 +22,7 @@ public enum RunPurpose {
     TRIAL;
 
     /** The name prefix of the directories that internal runs write to. */
-    public static final String SCRATCH = "runink-scratch";
-
-    /** A temporary directory has a random number after its prefix. */
-    private static final Pattern GENERATED = Pattern.compile("/" + SCRATCH + "[0-9]+(/|$)");
+    public static final String SCRATCH = InternalPurpose.SCRATCH;
 
     /** Returns the purpose of a run. */
     public static RunPurpose of(RunRecord run) {
@@ -33,16 +30,20 @@ public enum RunPurpose {
         if (origin == null) {
             return DATA;
         }
-        if (scratch(origin.workspace())
-                || origin.outputs().values().stream().anyMatch(RunPurpose::scratch)) {
+        if (isTrial(origin)) {
             return TRIAL;
         }
         return origin.replay() != null ? REPLAY : origin.retried().isEmpty() ? DATA : RETRY;
     }
 
-    /** Returns whether a path or URI is in a directory that was generated for an internal run. */
-    public static boolean scratch(String location) {
-        return GENERATED.matcher(location).find();
+    /** An audit is listed among the runs. Earlier versions recorded no purpose. */
+    private static boolean isTrial(RunOrigin origin) {
+        return InternalPurpose.of(origin.again())
+                .map(it -> it != InternalPurpose.AUDIT)
+                .orElseGet(() ->
+                        InternalPurpose.scratch(origin.workspace())
+                                || origin.outputs().values().stream()
+                                        .anyMatch(InternalPurpose::scratch));
     }
 
     /** Returns the run that this one retries or replays; null for none. */

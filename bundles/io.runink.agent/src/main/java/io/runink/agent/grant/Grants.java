@@ -18,6 +18,7 @@ import io.runink.api.slice.RepairedSources;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
 import io.runink.spi.isolation.LaunchSpec;
+import io.runink.support.erasure.Suppression;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -310,6 +311,17 @@ public final class Grants implements AutoCloseable {
     private void add(SlicePlan slice, int descriptor, Endpoint endpoint) {
         bySlice.computeIfAbsent(slice.name(), key -> new ArrayList<>())
                 .add(new Grant(descriptor, endpoint));
+    }
+
+    /** Passes the erased keys to a slice that needs them. */
+    public void suppress(SlicePlan slice, Suppression suppression) {
+        suppression
+                .message(slice.nodes())
+                .ifPresent(it ->
+                        add(
+                                slice,
+                                Posix.memfd("runink-erased", it),
+                                new Endpoint(Endpoint.Role.ERASED_KEYS, "", "", "", it.length)));
     }
 
     /** Returns the grants of one slice, in the order in which they are sent. */

@@ -18,12 +18,10 @@ import io.runink.agent.wire.RunStreams;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.QueryThreads;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
-import io.runink.api.parameter.Parameters;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.ExpectedInput;
@@ -34,6 +32,7 @@ import io.runink.api.run.SlicePool;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SliceMessage;
 import io.runink.api.table.Tables;
+import io.runink.support.erasure.Suppression;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,6 +67,7 @@ final class RunProcesses {
 
     private final Set<Problem> layouts = new CopyOnWriteArraySet<>();
     private final Assignment assignment;
+    private final RunRecord record;
     private final DagArchive archive;
     private final RunServices services;
     private final EgressProxy egress;
@@ -108,6 +108,7 @@ final class RunProcesses {
         this.expectedBytes =
                 ExpectedInput.ofLastRun(record.herd(), record.scenario(), image.runs().values());
         this.assignment = assignment;
+        this.record = record;
         this.archive = archive;
         this.services = services;
         this.egress = egress;
@@ -118,34 +119,30 @@ final class RunProcesses {
 
     /** Opens the descriptors that the processes on this node need. */
     Grants grants(Path home) {
-        return Grants.open(
-                assignment,
-                archive,
-                output.guarding(services.secrets().apply(assignment.run())),
-                egress,
-                home,
-                services.repairs().open(assignment.replay()),
-                newFiles,
-                wires);
+        Optional<Suppression> erased =
+                services.erased().of(record, archive.dag(), assignment.uris());
+        Grants grants =
+                Grants.open(
+                        assignment,
+                        archive,
+                        output.guarding(services.secrets().apply(assignment.run())),
+                        egress,
+                        home,
+                        services.repairs().open(assignment.replay()),
+                        newFiles,
+                        wires);
+        erased.ifPresent(it -> wires.slices().forEach(slice -> grants.suppress(slice, it)));
+        return grants;
     }
 
     /** Returns warnings about the local files that {@link #grants} selected, threads and names. */
     List<Problem> warnings() {
-        Optional<Problem> threads =
-                QueryThreads.variation(archive.dag())
-                        .filter(_ -> QueryThreads.used(archive.dag()))
-                        .map(it ->
-                                AgentError.THREADED_QUERY.problem(
-                                        "the run is " + it,
-                                        "for identical results, remove 'cpu' from @requires"));
         Herd herd = services.barn().image().herds().get(assignment.plan().herd());
-        Set<String> defaults = herd == null ? Set.of() : herd.parameters().keySet();
         return Stream.of(
-                        Parameters.misspelled(archive.dag().parameters(), defaults).stream(),
-                        newFiles.warnings().stream(),
-                        threads.stream(),
-                        coverage.warnings().stream())
-                .flatMap(it -> it)
+                        DagWarnings.of(archive.dag(), herd),
+                        newFiles.warnings(),
+                        coverage.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.runink.agent.run;
 import io.runink.agent.command.CommandLauncher;
 import io.runink.agent.depot.FileFetcher;
 import io.runink.agent.depot.RunReplica;
+import io.runink.agent.grant.ErasedKeyFiles;
 import io.runink.agent.grant.SealedRepairs;
 import io.runink.agent.runtime.NodeRuntimes;
 import io.runink.agent.slice.WarmPool;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * @param commands the launcher for external commands
  * @param runtimes the runtimes of this node
  * @param repairs the repairs that replays apply
+ * @param erased the keys of erased persons
  * @param depot the fetcher of files from other nodes
  * @param replica the publisher of the files of runs
  * @param wires the streams to nodes that execute other slices of a run
@@ -34,6 +36,7 @@ public record RunServices(
         CommandLauncher commands,
         NodeRuntimes runtimes,
         SealedRepairs repairs,
+        ErasedKeyFiles erased,
         FileFetcher depot,
         RunReplica replica,
         StreamServices wires) {}

@@ -2,8 +2,10 @@ package io.runink.audit.golden;
 
 import io.runink.api.dag.DagArchive;
 import io.runink.api.herd.IsolationLevel;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -33,6 +35,7 @@ public record GoldenRun(
                         .parameters(parameters)
                         .build()
                         .inNewSlices();
-        return context.run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
+        return new InternalRuns(context, InternalPurpose.TEST)
+                .run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
     }
 }

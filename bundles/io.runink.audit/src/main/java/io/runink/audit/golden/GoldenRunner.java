@@ -10,6 +10,7 @@ import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
 import io.runink.service.InputFile;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -99,7 +100,7 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
             GoldenCase test, DagCompiler.Compiled compiled, SortedMap<String, String> parameters) {
         DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
         GoldenDirectory golden = new GoldenDirectory(test.path(), test.folder(), compiled.dag());
-        try (TemporaryFolder folder = TemporaryFolder.make()) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
             Path scratch = folder.path();
             RunReport report =
                     new GoldenRun(

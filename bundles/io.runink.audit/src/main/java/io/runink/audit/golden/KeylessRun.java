@@ -5,6 +5,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.secret.SecretStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.golden.GoldenResult;
@@ -42,8 +43,8 @@ public record KeylessRun(GoldenRun golden, String folder) {
                 dag.nodes(Node.Step.class)
                         .flatMap(it -> dag.authority(it.name()).secrets().stream())
                         .collect(Collectors.toSet());
-        try (TemporaryFolder first = TemporaryFolder.make();
-                TemporaryFolder second = TemporaryFolder.make()) {
+        try (TemporaryFolder first = InternalRuns.scratch(golden.context());
+                TemporaryFolder second = InternalRuns.scratch(golden.context())) {
             List<Path> runs = List.of(first.path(), second.path());
             for (int i = 0; i < (keys.isEmpty() ? 1 : runs.size()); i++) {
                 substitute(dag.herd(), keys, i);

@@ -3,6 +3,7 @@ package io.runink.cli.compliance;
 import io.runink.cli.command.HelpOption;
 import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
+import io.runink.service.ServiceError;
 import io.runink.service.compliance.ComplianceService;
 import io.runink.service.compliance.ComplianceService.AttestationRequest;
 import io.runink.service.compliance.ComplianceService.ColumnAccessQuery;
@@ -11,13 +12,10 @@ import io.runink.service.compliance.ComplianceService.ContractChangeQuery;
 import io.runink.service.compliance.ComplianceService.EvidenceCheck;
 import io.runink.service.compliance.ComplianceService.VerifiedEvidence;
 import io.runink.service.compliance.ErasureList;
+import io.runink.service.compliance.ErasureList.ErasureSummary;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.ErasureService.ErasureId;
 import io.runink.service.compliance.ErasureService.ErasureQuery;
-import io.runink.service.compliance.ErasureService.PersonQuery;
-import io.runink.service.file.AtomicFile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +35,13 @@ import picocli.CommandLine.Parameters;
                     + " means that action is required or that the result is incomplete."
         },
         synopsisSubcommandLabel =
-                "(records | personal | find | erase | erasures | approve | reject | access |"
-                        + " retention | changes | masking | attest | leaks | verify)",
+                "(records | personal | find | erase | erasures | approve | reject | lift |"
+                        + " access | retention | changes | masking | attest | leaks | verify)",
         footerHeading = "%nExample:%n",
         footer = "  runi compliance records --out records.json")
 public final class ComplianceCommand {
 
     @Mixin HelpOption help = new HelpOption();
-
-    /** Longer than any key. */
-    private static final int KEY_BYTES_MAX = 64 * 1024;
 
     private final Session session;
     private final ReportScreen reportScreen;
@@ -71,20 +66,6 @@ public final class ComplianceCommand {
         return 0;
     }
 
-    /** Reads the key from standard input if it is {@code -}: other users can see arguments. */
-    private PersonQuery query(Person person, Scope scope) {
-        try {
-            String key =
-                    person.key.equals("-")
-                            ? new String(
-                                    session.in().readNBytes(KEY_BYTES_MAX), StandardCharsets.UTF_8)
-                            : person.key;
-            return new PersonQuery(key, person.column, scope.herd, person.subjects);
-        } catch (IOException e) {
-            throw AtomicFile.unreadable("standard input", e);
-        }
-    }
-
     /** Selects pipelines. */
     static final class Scope {
         @Option(
@@ -97,33 +78,6 @@ public final class ComplianceCommand {
         ComplianceScope scope() {
             return new ComplianceScope(herd);
         }
-    }
-
-    /** Identifies a person. */
-    static final class Person {
-        @Parameters(
-                paramLabel = "KEY",
-                description =
-                        "Value that identifies the person in the data, such as a customer number."
-                                + " Use - to read it from standard input, which hides it from"
-                                + " other users of the machine.")
-        String key = "";
-
-        @Option(
-                names = "--column",
-                paramLabel = "NAME",
-                defaultValue = "",
-                description = "Compare KEY with this personal column instead of the subject keys.")
-        String column = "";
-
-        @Option(
-                names = "--subjects",
-                paramLabel = "KINDS",
-                defaultValue = "",
-                description =
-                        "Search only contracts with one of these kinds, such as customers, in"
-                                + " their label 'subjects', and those without that label.")
-        String subjects = "";
     }
 
     @Command(
@@ -183,10 +137,10 @@ public final class ComplianceCommand {
             @Mixin StandardOptions standard,
             @Mixin Scope scope,
             @Mixin EvidenceOption target,
-            @Mixin Person person) {
+            @Mixin PersonOptions person) {
         return target.respond(
                 session,
-                erasureService().find(session.caller(), query(person, scope)),
+                erasureService().find(session.caller(), person.query(session, scope.herd)),
                 erasureScreen::found);
     }
 
@@ -226,9 +180,11 @@ public final class ComplianceCommand {
             @Mixin StandardOptions standard,
             @Mixin Scope scope,
             @Mixin EvidenceOption target,
-            @Mixin Person person,
+            @Mixin PersonOptions person,
             @Mixin Erasure erasure) {
-        var query = new ErasureQuery(query(person, scope), erasure.certify, erasure.request);
+        var query =
+                new ErasureQuery(
+                        person.query(session, scope.herd), erasure.certify, erasure.request);
         return target.respond(
                 session,
                 erasureService().plan(session.caller(), query),
@@ -278,6 +234,39 @@ public final class ComplianceCommand {
         return print(
                 erasureService().reject(session.caller(), new ErasureId(erasure)),
                 () -> erasureScreen.rejected(erasure));
+    }
+
+    @Command(
+            name = "lift",
+            description = {
+                "Request that runs load an erased person's rows again.",
+                "",
+                "Runs suppress those rows until a second user approves the request."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  runi compliance lift 5f3a9c1e77b0",
+                "  runi compliance lift 5f3a9c1e77b0 --approve"
+            })
+    int lift(
+            @Mixin StandardOptions standard,
+            @Option(names = "--approve", description = "Approve the request.") boolean approve,
+            @Option(names = "--reject", description = "Reject the request.") boolean reject,
+            @Parameters(paramLabel = "ERASURE", description = "ID of the erasure.")
+                    String erasure) {
+        if (approve && reject) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "'--approve' and '--reject' exclude each other", "specify one of them");
+        }
+        ErasureId id = new ErasureId(erasure);
+        ErasureService service = erasureService();
+        ErasureSummary result =
+                approve
+                        ? service.approveLift(session.caller(), id)
+                        : reject
+                                ? service.rejectLift(session.caller(), id)
+                                : service.requestLift(session.caller(), id);
+        return print(result, () -> erasureScreen.suppression(result));
     }
 
     @Command(

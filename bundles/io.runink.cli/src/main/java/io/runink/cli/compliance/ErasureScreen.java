@@ -123,16 +123,29 @@ final class ErasureScreen {
             out.line("No erasure requests.");
             return;
         }
-        Table table = new Table("ERASURE", "HERD", "STATE", "REQUESTED", "BY");
+        Table table = new Table("ERASURE", "HERD", "STATE", "SUPPRESSION", "REQUESTED", "BY");
         for (ErasureSummary it : list.erasures()) {
             table.row(
                     it.id(),
                     it.herd(),
                     it.state().text(),
+                    it.suppression().text(),
                     ReportScreen.minute(it.asked()),
                     it.askedBy());
         }
         out.print(table);
+    }
+
+    void suppression(ErasureSummary erasure) {
+        out.line(
+                switch (erasure.suppression()) {
+                    case LIFTING ->
+                            "A second user must approve: runi compliance lift "
+                                    + erasure.id()
+                                    + " --approve";
+                    case ACTIVE -> "Runs continue to suppress the rows of this person.";
+                    case LIFTED, NONE -> "Erasure " + erasure.id() + " no longer suppresses rows.";
+                });
     }
 
     void rejected(String id) {

@@ -116,6 +116,12 @@ record ReportScreen(Session session) {
         }
         print(table);
         for (PersonalDataReport.PossibleExposure it : report.possible()) {
+            if (it.columns().isEmpty()) {
+                line(
+                        "%s may contain personal data: the task of '%s' can read some."
+                                .formatted(shown(it.name()), it.pipeline()));
+                continue;
+            }
             line(
                     "%s may contain %s in %s: code of '%s' receives it unmasked."
                             .formatted(

@@ -26,6 +26,13 @@ record TraceScreen(Session session, LineageQueries.LineageGraph graph) {
         if (graph.downstream() != null) {
             print(graph.downstream(), "flows into");
         }
+        if (!graph.protection().isEmpty()) {
+            session.console().line(shown(graph.start()) + " has personal data");
+            Table table = new Table("BY", "STATE", "PROTECTION");
+            graph.protection()
+                    .forEach(it -> table.row(it.pipeline(), it.state().text(), it.text()));
+            table.print(session.console().out(), "  ");
+        }
     }
 
     private void print(Found found, String verb) {

@@ -299,7 +299,13 @@ public final class BarnAdminCommand {
             @Option(names = "--without-keys", description = "Restore without the master key.")
                     boolean withoutKeys) {
         BackupFile backup = new BackupFile(session.folders().file(file), withoutKeys);
-        return replaced(cluster().restore(session.caller(), backup), "Restored the backup");
+        var result = cluster().restore(session.caller(), backup);
+        return answer(
+                result,
+                "Restored the backup. The previous files are in '"
+                        + result.former()
+                        + "'.\n"
+                        + "Repeat every erasure that was approved after the backup was written.");
     }
 
     @Command(
@@ -312,12 +318,12 @@ public final class BarnAdminCommand {
             footerHeading = "%nExample:%n",
             footer = "  runi barn rebuild && runi server start")
     int rebuild(@Mixin StandardOptions standard) {
-        return replaced(
-                cluster().rebuild(session.caller()), "This node will rejoin at its next start");
-    }
-
-    private int replaced(ReplacedBarn result, String done) {
-        return answer(result, done + ". The previous files are in '" + result.former() + "'.");
+        ReplacedBarn result = cluster().rebuild(session.caller());
+        return answer(
+                result,
+                "This node will rejoin at its next start. The previous files are in '"
+                        + result.former()
+                        + "'.");
     }
 
     private int answer(Record response, String text) {

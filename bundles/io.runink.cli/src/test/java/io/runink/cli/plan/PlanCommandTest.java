@@ -82,6 +82,7 @@ final class PlanCommandTest {
                         "+ deployment load-orders",
                         "+ deployment ubersicht",
                         "new personal column 'email' in json://ROOT/work/orders.json: redact",
+                        "protection of 'email' in json://ROOT/work/orders.json: redact, from order.email",
                         "warning RNK-CHANGE-009",
                         "no trigger, so not deployed: 'By hand'",
                         "2 to create, 0 to change, 0 to remove, 0 unchanged.");

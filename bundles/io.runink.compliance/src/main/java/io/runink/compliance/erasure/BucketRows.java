@@ -12,6 +12,7 @@ import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.service.ServiceError;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
@@ -107,7 +108,7 @@ record BucketRows(RejectedRows rows, String herd) {
         Map<String, String> gaps = new TreeMap<>();
         for (Map.Entry<Directories, RunRecord> queue : directories().entrySet()) {
             String pattern = queue.getKey().pattern();
-            try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+            try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
                 var download = new BucketQueues.Download(queue.getValue(), pattern, scratch.path());
                 var copies = context.need(BucketQueues.class).download(context.caller(), download);
                 if (copies.versions()) {

@@ -4,6 +4,7 @@ import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.NodeLink;
 import io.runink.compliance.cluster.OutputErasure;
@@ -99,7 +100,6 @@ final class Eraser {
      * @param before the runs that had completed before the pipelines were listed
      */
     Erasure run(Set<String> before) {
-        erasure = save(erasure);
         try {
             // An interrupted attempt may have left staged copies.
             commit();
@@ -372,7 +372,7 @@ final class Eraser {
             for (Contract contract : by.declared()) {
                 Set<String> personal = new TreeSet<>();
                 PipelineRun.personal(contract).forEach(it -> personal.add(it.name()));
-                SubjectKey.declared(contract).forEach(it -> personal.add(it.name()));
+                SubjectScope.declared(contract).forEach(it -> personal.add(it.name()));
                 for (String herd : List.of("", erasure.herd())) {
                     if (!personal.isEmpty()
                             && context.need(ContractRegistry.class)

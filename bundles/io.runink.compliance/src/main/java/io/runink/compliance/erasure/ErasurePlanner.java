@@ -126,9 +126,14 @@ public record ErasurePlanner(ServiceContext context) {
         return by != null
                         && location.node() instanceof Node.Sink sink
                         && location.clear().isEmpty()
-                        && !new OutputColumns(by.columns(context), sink).identify()
+                        && !new OutputColumns(by.columns(context), sink).identify(distrustsCode(by))
                 ? TargetState.PSEUDONYMISED
                 : TargetState.ERASABLE;
+    }
+
+    private boolean distrustsCode(PipelineRun by) {
+        Herd herd = context.need(Barn.class).image().herds().get(by.run().herd());
+        return herd != null && herd.approvesPossibleExposures();
     }
 
     /** Plans the erasure, and stores a request for it if the query says so. */
@@ -139,14 +144,15 @@ public record ErasurePlanner(ServiceContext context) {
         SubjectKey key =
                 SubjectKinds.select(key(value, person.column(), all), person.subjects(), all);
         SubjectRows rows = rows(key, person.herd(), all);
-        if (query.request()) {
-            SubjectKinds.requireOne(key, all, it -> rows(it, person.herd(), all));
-        }
+        Set<String> kinds =
+                query.request()
+                        ? SubjectKinds.requireOne(key, all, it -> rows(it, person.herd(), all))
+                        : Set.of();
         String subject = digest(key);
         String id =
                 query.request()
                         ? new ErasureRequests(context)
-                                .request(all, person.herd(), key, subject, rows)
+                                .request(all, person.herd(), key, kinds, subject, rows)
                         : null;
         List<ErasureTarget> targets = rows.datasets().stream().map(it -> target(it, key)).toList();
         Map<String, Long> counts = new TreeMap<>();

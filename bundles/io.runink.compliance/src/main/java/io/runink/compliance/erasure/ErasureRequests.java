@@ -26,6 +26,7 @@ import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ public record ErasureRequests(ServiceContext context) {
     }
 
     /** Returns a user's name as it appears in the decision log. */
-    private String digest(Principal who) {
+    String digest(Principal who) {
         DecisionLog log = Decisions.log(context);
         return who.kind() == Principal.Kind.OWNER ? who.name() : log.digest(who.name());
     }
@@ -73,11 +74,16 @@ public record ErasureRequests(ServiceContext context) {
         return UUID.randomUUID().toString().replace("-", "").substring(0, ID_CHARS);
     }
 
-    /** Stores a request, and returns its ID. */
+    /**
+     * Stores a request, and returns its ID.
+     *
+     * @param kinds the kinds of subject that later runs suppress
+     */
     String request(
             VisiblePipelines all,
             String requested,
             SubjectKey key,
+            Set<String> kinds,
             String subject,
             SubjectRows rows) {
         String herd = herd(all, requested);
@@ -104,7 +110,14 @@ public record ErasureRequests(ServiceContext context) {
             erasures().save(request);
             String by = context.who().toString();
             String subjects = String.join(",", key.subjects());
-            byte[] held = Json.bytes(new HeldKey(by, key.value(), key.column(), subjects));
+            byte[] held =
+                    Json.bytes(
+                            new HeldKey(
+                                    by,
+                                    key.value(),
+                                    key.column(),
+                                    subjects,
+                                    String.join(",", kinds)));
             try {
                 context.need(SecretStore.class).put(context.who(), herd, HeldKey.name(id), held);
             } catch (RuntimeException e) {
@@ -152,33 +165,50 @@ public record ErasureRequests(ServiceContext context) {
     /** Lists the requests that the caller may read. */
     public ErasureList list(String herd) {
         context.requireFiles("erasures/");
-        String own = digest(context.who());
-        boolean alone = context.ownerOnly();
+        List<Erasure> all = erasures().all();
+        Suppressions suppressions = new Suppressions(context);
         return new ErasureList(
-                erasures().all().stream()
+                all.stream()
                         .filter(it -> herd.isEmpty() || it.herd().equals(herd))
                         .filter(it -> context.may(Action.RUN_READ, it.herd()))
-                        .map(it ->
-                                new ErasureSummary(
-                                        it.id(),
-                                        it.herd(),
-                                        it.subject(),
-                                        it.compared(),
-                                        state(it),
-                                        it.asked(),
-                                        it.askedBy(),
-                                        !alone && it.askedBy().equals(own),
-                                        it.approved(),
-                                        it.approvedBy(),
-                                        it.finished()))
+                        .map(it -> summary(it, all, suppressions))
                         .toList());
     }
 
-    private static ErasureState state(Erasure erasure) {
-        return ErasureState.valueOf(erasure.state().toUpperCase(Locale.ROOT));
+    ErasureSummary summary(Erasure it, List<Erasure> all, Suppressions suppressions) {
+        boolean own = !context.ownerOnly() && it.askedBy().equals(digest(context.who()));
+        return new ErasureSummary(
+                it.id(),
+                it.herd(),
+                it.subject(),
+                it.compared(),
+                state(it, all),
+                it.asked(),
+                it.askedBy(),
+                own,
+                it.approved(),
+                it.approvedBy(),
+                it.finished(),
+                suppressions.state(it),
+                suppressions.isOwn(it));
     }
 
-    private Erasure find(String id) {
+    private static ErasureState state(Erasure erasure, List<Erasure> all) {
+        Instant restored = erasure.restored();
+        boolean undone =
+                restored != null
+                        && all.stream()
+                                .noneMatch(it ->
+                                        it.samePerson(erasure)
+                                                && it.approved() != null
+                                                && it.approved().isAfter(restored)
+                                                && it.finished() != null);
+        return undone
+                ? ErasureState.UNDONE
+                : ErasureState.valueOf(erasure.state().toUpperCase(Locale.ROOT));
+    }
+
+    Erasure find(String id) {
         context.requireFiles("erasures/");
         return erasures()
                 .find(id)
@@ -249,15 +279,12 @@ public record ErasureRequests(ServiceContext context) {
             throw own(erasure);
         }
         context.requireChange(Action.RUN_RELEASE, erasure.herd(), "erasure:" + id);
+        SubjectKey key = ErasurePlanner.key(held.key(), held.column(), all);
+        fence.run();
+        Erasure approved = erasures().save(erasure.approved(own));
+        new Suppressions(context).add(approved, key.among(held.suppressed()), all);
         Erasure done =
-                new Eraser(
-                                context,
-                                all,
-                                ErasurePlanner.key(held.key(), held.column(), all)
-                                        .among(held.subjects()),
-                                erasure.approved(own),
-                                fence)
-                        .run(before);
+                new Eraser(context, all, key.among(held.subjects()), approved, fence).run(before);
         if (done.finished() != null) {
             deleteKey(done);
         }
@@ -306,8 +333,16 @@ public record ErasureRequests(ServiceContext context) {
                                         it.before().sha256(),
                                         it.after().sha256()))
                         .toList();
+        ErasureState state = state(erasure, erasures().all());
+        List<Erasure.Left> remaining = new ArrayList<>(erasure.left());
+        if (state == ErasureState.UNDONE) {
+            remaining.add(
+                    Erasure.Left.unsearched(
+                            "the home",
+                            "an earlier backup was restored; request the erasure again"));
+        }
         List<RemainingData> left =
-                Erasure.Left.byDataset(erasure.left()).stream()
+                Erasure.Left.byDataset(remaining).stream()
                         .map(it ->
                                 new RemainingData(
                                         it.dataset(),
@@ -325,7 +360,7 @@ public record ErasureRequests(ServiceContext context) {
                                         erasure.herd(),
                                         erasure.subject(),
                                         erasure.compared(),
-                                        state(erasure),
+                                        state,
                                         erasure.asked(),
                                         erasure.askedBy(),
                                         erasure.approved(),

@@ -9,13 +9,15 @@ import java.util.regex.Pattern;
  * @param by in the format of {@link io.runink.api.access.Principal}
  * @param column the column to compare; empty for the subject keys
  * @param subjects the kinds of subject, separated by commas; empty for all
+ * @param suppressed like {@code subjects}, the kinds that later runs suppress
  */
-public record HeldKey(String by, String key, String column, String subjects) {
+public record HeldKey(String by, String key, String column, String subjects, String suppressed) {
 
     /** Requests stored by earlier versions have no column and no subjects. */
     public HeldKey {
         column = column == null ? "" : column;
         subjects = subjects == null ? "" : subjects;
+        suppressed = suppressed == null ? subjects : suppressed;
     }
 
     private static final String PREFIX = "erasure.";

@@ -9,6 +9,7 @@ import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.ColumnOrigin.Basis;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.Disclosure;
+import io.runink.api.flow.SubjectScope;
 import io.runink.compliance.pipeline.SubjectKey;
 import java.util.List;
 import java.util.Set;
@@ -17,11 +18,16 @@ import java.util.stream.Stream;
 /** What the columns of an output reveal about the persons in its rows. */
 record OutputColumns(ColumnLabels labels, Node sink) {
 
-    /** Returns whether a subject key is unmasked, or another column may reveal a person. */
-    boolean identify() {
-        return !Disclosure.of(labels, sink).isEmpty()
+    /**
+     * Returns whether a subject key is unmasked, or another column reveals a person.
+     *
+     * @param possible whether the disclosures that are only possible count
+     */
+    boolean identify(boolean possible) {
+        return Disclosure.of(labels, sink).stream()
+                        .anyMatch(it -> possible || !it.kind().possible())
                 || origins(sink).anyMatch(it -> it.unmasked() && labels.subjectKey(it))
-                || SubjectKey.declared(labels.flow().output(sink)).stream()
+                || SubjectScope.declared(labels.flow().output(sink)).stream()
                         .anyMatch(this::unmasked);
     }
 

@@ -27,7 +27,7 @@ record RemainingRows(SubjectKey key, Location location) {
             return "held: " + location.held();
         }
         if (by == null) {
-            return owner(location) + " must delete them, or later runs will load them again";
+            return owner(location) + " must delete them";
         }
         if (!location.dataset().local()) {
             return "the external system's owner must delete them there";

@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -35,12 +36,15 @@ final class SubjectKinds {
         return selected;
     }
 
-    /** Fails if the key matches rows of several kinds of subject, and none was specified. */
-    static void requireOne(
+    /**
+     * Returns the person's kinds of subject, so that a later person of another kind can have the
+     * same key. Fails if the key matches rows of several kinds, and none was specified.
+     */
+    static Set<String> requireOne(
             SubjectKey key, VisiblePipelines all, Function<SubjectKey, SubjectRows> search) {
         Set<String> kinds = declared(key, all);
         if (!key.subjects().isEmpty() || kinds.size() < 2) {
-            return;
+            return key.subjects().isEmpty() ? kinds : key.subjects();
         }
         Map<String, Set<DatasetName>> byKind = new TreeMap<>();
         Set<DatasetName> found = new HashSet<>();
@@ -59,13 +63,15 @@ final class SubjectKinds {
                     "the key matches several kinds of subject: " + String.join(", ", matching),
                     "specify the person's kind, as in --subjects '" + matching.getFirst() + "'");
         }
+        byKind.values().removeIf(it -> !it.equals(found));
+        return byKind.keySet();
     }
 
     private static SortedSet<String> declared(SubjectKey key, VisiblePipelines all) {
         return all.versions().stream()
                 .flatMap(it -> it.dag().contracts().stream())
                 .filter(it -> !key.columns(it).isEmpty())
-                .flatMap(it -> SubjectKey.subjects(it).stream())
+                .flatMap(it -> SubjectScope.subjects(it).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -8,10 +8,12 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.compliance.Coverage;
 import io.runink.service.compliance.PersonReport.LocationKind;
 import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.context.ServiceContext;
@@ -214,11 +216,14 @@ final class SubjectRows {
         }
         EarlierRuns.open(context, herd).forEach(unsearched::putIfAbsent);
         earlier.unsearched().forEach(unsearched::putIfAbsent);
+        Coverage coverage = new PersonalOutputs(context, pipelines.versions()).afterSearching(all);
+        coverage.unchecked().forEach(unsearched::putIfAbsent);
         new UnsearchedDatasets(context, key, unsearched, conditions).review(pipelines.versions());
         return this;
     }
 
     private void find(PipelineRun by, RunInputs inputs) throws IOException {
+        CorrectedKeys corrected = new CorrectedKeys(context, key, unsearched);
         Set<Node> opaque = new HashSet<>();
         List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
@@ -232,6 +237,7 @@ final class SubjectRows {
                 opaque.add(source);
             }
             found.addAll(before);
+            found.addAll(corrected.of(by, source, inputs.files(by, source)));
             found.addAll(locations.written());
             positions.addAll(found);
             if (inputs.include(by, source, found)) {

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.SubjectScope;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -205,7 +206,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         Contract contract = by.contract(read.source());
         List<Field> keys = key.columns(contract);
         Set<Field> personal = new HashSet<>(PipelineRun.personal(contract));
-        personal.addAll(SubjectKey.declared(contract));
+        personal.addAll(SubjectScope.declared(contract));
         String chosen =
                 CHOSEN.formatted(
                         PersonalValues.literals(keys.stream()),

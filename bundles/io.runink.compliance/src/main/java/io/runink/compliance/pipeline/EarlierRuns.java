@@ -6,6 +6,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.plugin.Plugins;
@@ -97,7 +98,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                 expired(context, by, produced, unsearched);
             }
         }
-        TaskOutputs.unsearched(context, all.versions()).forEach(unsearched::putIfAbsent);
+
         runs.sort(
                 Comparator.comparing((PipelineRun it) -> it.run().started())
                         .thenComparing(it -> it.run().run()));
@@ -177,8 +178,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
     }
 
     public static boolean personal(Contract contract) {
-        return !SubjectKey.declared(contract).isEmpty()
-                || !PipelineRun.personal(contract).isEmpty();
+        return SubjectScope.possible(contract);
     }
 
     /** Reports queues in other formats, which are not read. */

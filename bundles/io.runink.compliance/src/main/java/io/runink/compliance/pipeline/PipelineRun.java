@@ -108,7 +108,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
 
     /** Returns the reason for the legal hold on a node's rows; empty if there is none. */
     public String held(Node node) {
-        return governing(node, "legalHold").map(it -> label(it, "legalHold")).orElse("");
+        return ColumnLabels.of(dag).held(node);
     }
 
     /** The personal columns of a contract. */

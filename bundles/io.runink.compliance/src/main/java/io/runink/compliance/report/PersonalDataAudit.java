@@ -4,15 +4,19 @@ import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.Disclosure;
+import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalColumn;
+import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.compliance.Coverage;
 import io.runink.service.compliance.MaskingReport;
 import io.runink.service.compliance.MaskingReport.MaskingFault;
 import io.runink.service.compliance.PersonalDataReport;
@@ -113,9 +117,16 @@ public record PersonalDataAudit(ServiceContext context) {
         faults.addAll(disclosures(all));
         List<String> scanned = new ArrayList<>();
         Map<String, String> unsearched = new TreeMap<>();
+        Coverage coverage = new PersonalOutputs(context, all.versions()).coverage();
         for (PipelineRun it : all.versions()) {
             faults.addAll(cards(it, scanned, unsearched));
+            // The scan covers every partition of every sink. Rejected rows hide personal columns.
+            if (TaskNode.of(it.dag()).isEmpty()) {
+                it.flows().forEach(flow -> coverage.checked(flow.to().uri()));
+            }
         }
+        scanned.forEach(coverage::checked);
+        coverage.unchecked().forEach(unsearched::putIfAbsent);
         Map<String, Integer> keys = keys(written);
         return new EvidenceSigner(context)
                 .sign(
@@ -307,6 +318,16 @@ public record PersonalDataAudit(ServiceContext context) {
                                 key.getLast(),
                                 dataset));
             });
+        }
+        for (DataFlow it : new PersonalOutputs(context, all.versions()).ofTasks()) {
+            found.add(
+                    new PossibleExposure(
+                            it.herd(),
+                            it.pipeline(),
+                            it.to().uri(),
+                            List.of(),
+                            "the personal data that its task can read",
+                            it.to()));
         }
         return List.copyOf(found);
     }

@@ -12,7 +12,7 @@ final class HeldKeyTest {
     void keysOfTheFirstReleaseAreStillRead() {
         byte[] key = "{\"by\":\"ada\",\"key\":\"C1\"}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(Json.read(key, HeldKey.class)).isEqualTo(new HeldKey("ada", "C1", "", ""));
+        assertThat(Json.read(key, HeldKey.class)).isEqualTo(new HeldKey("ada", "C1", "", "", ""));
     }
 
     /** Keys without a request are deleted, so other secrets must not be mistaken for keys. */

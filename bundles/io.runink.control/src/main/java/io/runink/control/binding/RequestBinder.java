@@ -17,9 +17,11 @@ import io.runink.api.herd.Environment;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.parameter.ParameterError;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
+import io.runink.control.error.ControlError;
 import io.runink.control.partition.PartitionFiller;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -212,5 +214,24 @@ public final class RequestBinder {
                 .flatMap(it -> it.match(uri, workspace).stream())
                 .max(Integer::compare)
                 .orElse(0);
+    }
+
+    /** Rejects a user's run that lineage and compliance reports would take for an internal one. */
+    public static void checkDirectories(RunRequest request, List<String> written) {
+        if (InternalPurpose.of(request.again()).isPresent()) {
+            return;
+        }
+        Stream.concat(written.stream(), Stream.of(request.workspace().toString()))
+                .filter(InternalPurpose::scratch)
+                .findFirst()
+                .ifPresent(it -> {
+                    throw ControlError.RESERVED_DIRECTORY.exception(
+                            "'"
+                                    + it
+                                    + "' is in a directory whose name is reserved for internal"
+                                    + " runs",
+                            "rename the directory; to retry an internal run, repeat the"
+                                    + " command that started it");
+                });
     }
 }

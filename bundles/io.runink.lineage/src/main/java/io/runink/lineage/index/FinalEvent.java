@@ -2,8 +2,8 @@ package io.runink.lineage.index;
 
 import io.runink.api.lineage.DataFlow.Origin;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.json.Json;
-import io.runink.service.run.RunPurpose;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ record FinalEvent(
     /** Returns the outputs with their lineage, whether or not they were published. */
     List<Made> all() {
         return outputs.stream()
-                .filter(it -> !RunPurpose.scratch(it.name()))
+                .filter(it -> !InternalPurpose.scratch(it.name()))
                 .map(this::made)
                 .toList();
     }

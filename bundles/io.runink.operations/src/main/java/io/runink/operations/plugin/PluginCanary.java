@@ -4,6 +4,7 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Program;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.IsolationLevel;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.PluginAdmin;
 import io.runink.api.run.RunRecord;
@@ -13,6 +14,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.operations.settings.ClusterSettings;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.golden.GoldenResult;
@@ -37,7 +39,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
         Plugin candidate = plugins.beside(nameOrFile);
         Plugin installed = plugins.plugin(candidate.name());
         RunRecord repeated = findRun(candidate.name(), id);
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             GoldenResult result = compare(repeated, installed, candidate, scratch.path());
             if (result.same()) {
                 new ClusterSettings(context.services())
@@ -117,16 +119,17 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
                         .findFirst()
                         .orElse(null);
         var target = new GoldenTests.OutputFolder(archive.dag(), folder);
-        return context.run(
-                RunRequest.builder(archive, context.workspace().root())
-                        .outputs(
-                                context.need(GoldenTests.class)
-                                        .outputs(context.caller(), target)
-                                        .uris())
-                        .isolation(isolation)
-                        .boundAs(repeated)
-                        .builds(List.of(build))
-                        .build()
-                        .inNewSlices());
+        return new InternalRuns(context, InternalPurpose.COMPARISON)
+                .run(
+                        RunRequest.builder(archive, context.workspace().root())
+                                .outputs(
+                                        context.need(GoldenTests.class)
+                                                .outputs(context.caller(), target)
+                                                .uris())
+                                .isolation(isolation)
+                                .boundAs(repeated)
+                                .builds(List.of(build))
+                                .build()
+                                .inNewSlices());
     }
 }

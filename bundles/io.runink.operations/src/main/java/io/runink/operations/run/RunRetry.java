@@ -11,6 +11,7 @@ import io.runink.api.error.TaskError;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunOrigin;
@@ -88,7 +89,7 @@ public record RunRetry(ServiceContext context, RunRecord run) {
                 .outputs(origin.outputs())
                 .isolation(origin.isolation())
                 .access(origin.access())
-                .again(origin.again())
+                .again(InternalPurpose.removedFrom(origin.again()))
                 .partition(origin.partition())
                 .parameters(Parameters.declared(archive.dag().parameters(), origin.parameters()))
                 .deployment(origin.deployment())

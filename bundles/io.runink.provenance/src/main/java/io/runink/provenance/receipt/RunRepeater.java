@@ -7,6 +7,7 @@ import io.runink.api.dag.Program;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.PluginAdmin;
 import io.runink.api.run.RunOrigin;
@@ -14,8 +15,8 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
-import io.runink.api.run.Runs;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.provenance.ReceiptError;
@@ -55,7 +56,7 @@ public record RunRepeater(ServiceContext context) {
         List<Plugin> builds = run.lock().stream().map(this::build).toList();
         DagArchive archive = DagStore.open(context, run.dagDigest());
         refuseEffects(archive, origin);
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             RunRequest request =
                     new RunRequest(
                                     archive,
@@ -75,11 +76,10 @@ public record RunRepeater(ServiceContext context) {
                                     .boundAs(run)
                                     .build()
                                     .inNewSlices();
-            RunReport after = context.run(request);
-            if (after.status().equals(RunStatus.HELD.text())) {
-                // A user published the original run. The repetition needs no review.
-                context.need(Runs.class).discard(after.run());
-            } else if (!after.status().equals(RunStatus.COMPLETED.text())) {
+            RunReport after = new InternalRuns(context, InternalPurpose.COMPARISON).run(request);
+            // If the repetition is held, so was the original run, which a user then published.
+            if (!after.status().equals(RunStatus.HELD.text())
+                    && !after.status().equals(RunStatus.COMPLETED.text())) {
                 throw failed(after);
             }
             List<ComparedDataset> compared =

@@ -8,6 +8,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.Reachability;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.StepShape;
+import io.runink.api.run.RunReport;
 import io.runink.service.provenance.RowProvenance.RowLoss;
 import io.runink.service.provenance.RowVerdict;
 import io.runink.service.registry.NodeDescriptions;
@@ -15,9 +16,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Determines where and why a row stopped. */
 final class RowLosses {
+
+    /** The warning of a node that has omitted the rows of erased persons. */
+    private static final String SUPPRESSED = "RNK-SLICE-053";
 
     private RowLosses() {}
 
@@ -27,7 +32,7 @@ final class RowLosses {
      * @param scope the nodes that rows of its source can reach
      * @param reached the nodes that passed it on or wrote it
      * @param incomplete the nodes for which the row index is incomplete
-     * @param keeping the nodes that preserve the origins of rows
+     * @param report the report of the repeated run; null if there is none
      * @param plugins declare the shapes of steps
      */
     static List<RowLoss> of(
@@ -35,20 +40,53 @@ final class RowLosses {
             Set<String> scope,
             Set<String> reached,
             Set<String> incomplete,
-            Set<String> keeping,
+            @Nullable RunReport report,
             Collection<Plugin> plugins) {
+        Set<String> keeping = RowPath.keeping(report);
         return dag.nodes().stream()
                 .filter(it -> scope.contains(it.name()) && !reached.contains(it.name()))
                 .filter(it -> it instanceof Node.Source || !in(dag, it, reached).isEmpty())
                 .map(it ->
-                        new RowLoss(
-                                it.name(),
-                                incomplete.contains(it.name())
-                                        ? RowVerdict.UNKNOWN
-                                        : how(dag, it, in(dag, it, reached), keeping, plugins),
-                                NodeDescriptions.oneLine(NodeDescriptions.does(it)),
-                                outputs(dag, it, reached)))
+                        suppresses(report, it)
+                                ? suppressed(dag, it, incomplete, reached)
+                                : new RowLoss(
+                                        it.name(),
+                                        incomplete.contains(it.name())
+                                                ? RowVerdict.UNKNOWN
+                                                : how(
+                                                        dag,
+                                                        it,
+                                                        in(dag, it, reached),
+                                                        keeping,
+                                                        plugins),
+                                        NodeDescriptions.oneLine(NodeDescriptions.does(it)),
+                                        outputs(dag, it, reached)))
                 .toList();
+    }
+
+    private static boolean suppresses(@Nullable RunReport report, Node node) {
+        return report != null
+                && report.warnings().stream()
+                        .anyMatch(it ->
+                                it.code().equals(SUPPRESSED)
+                                        && it.message().startsWith("'" + node.name() + "' "));
+    }
+
+    /** The cause is certain only at a source that omits rows for no other reason. */
+    private static RowLoss suppressed(
+            Dag dag, Node node, Set<String> incomplete, Set<String> reached) {
+        boolean certain =
+                node instanceof Node.Source source
+                        && !source.options().containsKey("take")
+                        && !drops(dag, node)
+                        && !incomplete.contains(node.name());
+        return new RowLoss(
+                node.name(),
+                certain ? RowVerdict.FILTERED : RowVerdict.UNKNOWN,
+                certain
+                        ? "the person was erased"
+                        : "it omits rows, including those of erased persons",
+                outputs(dag, node, reached));
     }
 
     /**

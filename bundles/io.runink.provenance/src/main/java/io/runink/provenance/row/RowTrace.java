@@ -4,21 +4,20 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
-import io.runink.api.error.RuninkException;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowOrigin;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.RowSearch;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,17 +45,18 @@ record RowTrace(
      * Determines where rows stop.
      *
      * @param fates updated for the rows that were neither written nor rejected
-     * @throws RuninkException if the run does not complete
+     * @throws io.runink.api.error.RuninkException if the run does not complete
      */
     void explain(Map<RowSearch.Found, SourceRowOutcome> fates) throws IOException {
         Dag dag = archive.dag();
         TracedDag traced = TracedDag.of(dag, scope);
         Collection<Plugin> plugins = context.need(Plugins.class).installed();
-        try (TemporaryFolder folder = TemporaryFolder.make()) {
-            Path jar = folder.path().resolve("traced.jar");
-            Files.write(jar, context.compiler().rewrite(archive, traced.dag()));
+        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
+            InternalRuns runs = new InternalRuns(context, InternalPurpose.COMPARISON);
             Path queue = folder.path().resolve("rejected.json");
-            RunReport report = run(jar, queue);
+            RunReport report =
+                    runs.complete(
+                            request(runs.derive(archive, traced.dag(), folder.path()), queue));
             RowIndex index = new PastRuns(context).rowIndex(report.run());
             List<RowSearch.Found> found = List.copyOf(fates.keySet());
             RunRows rows = RunRows.of(dag, source, found, report.run(), index, queue);
@@ -83,7 +83,7 @@ record RowTrace(
                                                     scope,
                                                     reached(traced, index, place),
                                                     incomplete,
-                                                    RowPath.keeping(report),
+                                                    report,
                                                     plugins))
                                     : fate.rejected(rejected));
                 }
@@ -92,32 +92,26 @@ record RowTrace(
         }
     }
 
-    private RunReport run(Path jar, Path queue) {
-        // An output in a temporary directory marks the run as a dry run.
+    private RunRequest request(DagArchive traced, Path queue) {
+        // Earlier versions recognize an internal run by an output in a temporary directory.
         Map<String, String> outputs = new HashMap<>();
         archive.dag()
                 .nodes(Node.Dlq.class)
                 .forEach(it -> outputs.put(it.name(), new DatasetUri("json", queue).toString()));
-        RunRequest request =
-                new RunRequest(
-                                context.compiler().open(jar.toString(), jar).orThrow(),
-                                origin.inputs(),
-                                outputs,
-                                origin.isolation(),
-                                false,
-                                true,
-                                queue,
-                                Path.of(origin.workspace()))
-                        .rereading(origin.again()).partitioned(origin.partition()).toBuilder()
-                                // The URI of --input may refer to a connection, whose address may
-                                // have changed.
-                                .connections(origin.connections())
-                                .build();
-        RunReport report = context.run(request);
-        if (!report.status().equals(RunStatus.COMPLETED.text())) {
-            throw new RuninkException(report.problems());
-        }
-        return report;
+        return new RunRequest(
+                        traced,
+                        origin.inputs(),
+                        outputs,
+                        origin.isolation(),
+                        false,
+                        true,
+                        queue,
+                        Path.of(origin.workspace()))
+                .rereading(origin.again()).partitioned(origin.partition()).toBuilder()
+                        // The URI of --input may refer to a connection, whose address may
+                        // have changed.
+                        .connections(origin.connections())
+                        .build();
     }
 
     /** Returns the nodes whose rows exceed the size limit of the index. */

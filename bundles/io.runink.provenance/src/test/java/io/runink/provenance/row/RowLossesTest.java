@@ -68,14 +68,7 @@ final class RowLossesTest {
                         List.of(),
                         new TreeMap<>());
 
-        assertThat(
-                        RowLosses.of(
-                                dag,
-                                Set.of("tides", "high"),
-                                Set.of(),
-                                Set.of(),
-                                Set.of(),
-                                List.of()))
+        assertThat(RowLosses.of(dag, Set.of("tides", "high"), Set.of(), Set.of(), null, List.of()))
                 .containsExactly(
                         new RowProvenance.RowLoss(
                                 "tides", expected, "reads csv://in.csv", List.of("high")));

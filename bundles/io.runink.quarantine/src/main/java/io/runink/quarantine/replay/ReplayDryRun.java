@@ -1,8 +1,10 @@
 package io.runink.quarantine.replay;
 
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ProblemDetail;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -39,9 +41,11 @@ public final class ReplayDryRun {
 
     public FixResult run() {
         RunReport report;
-        try (TemporaryFolder folder = TemporaryFolder.make()) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
             Path rejections = folder.path().resolve("rejected.jsonl");
-            report = context.run(plan.request(rejections));
+            report =
+                    new InternalRuns(context, InternalPurpose.COMPARISON)
+                            .run(plan.request(rejections));
             read(rejections);
         }
         boolean done = report.status().equals(RunStatus.COMPLETED.text());

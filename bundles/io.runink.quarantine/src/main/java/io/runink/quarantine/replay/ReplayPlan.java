@@ -284,7 +284,7 @@ public final class ReplayPlan {
                     .ifPresent(it -> written.put(muted, it.toString()));
         }
         if (rejections != null) {
-            // This marks the run as a dry run in its record, even if it fails.
+            // Earlier versions recognize an internal run by this output, even if it fails.
             String queue = new DatasetUri("json", rejections).toString();
             dag.nodes(Node.Dlq.class).forEach(it -> written.put(it.name(), queue));
         }

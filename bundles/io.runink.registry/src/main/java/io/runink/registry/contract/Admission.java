@@ -345,7 +345,7 @@ public final class Admission {
      * approver reviewed masks by sink, so this covers a dataset only if its sinks are the same.
      */
     private boolean scenarioApproved(Instant since) {
-        String id = SinkMasks.ofScenario(dag).id();
+        String id = SinkMasks.id(dag);
         return !versions.approvedSince(id, since).isEmpty()
                 && baselines.stream().anyMatch(it -> it.id().equals(id));
     }

@@ -41,7 +41,7 @@ record Exemptions(SortedMap<String, List<Disclosure>> byName) {
     /**
      * Unknown code can reach every column, so its exemption covers a sink until the code changes.
      */
-    private static String name(Dag dag, ColumnLabels labels, Disclosure it) {
+    static String name(Dag dag, ColumnLabels labels, Disclosure it) {
         boolean code = it.kind() == Disclosure.Kind.UNKNOWN_CODE;
         String origin = labels.contract(it.origin()).id() + ":" + it.origin().field().name();
         String how =

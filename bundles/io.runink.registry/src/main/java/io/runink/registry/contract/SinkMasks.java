@@ -80,11 +80,21 @@ final class SinkMasks {
         this.upstream = analyzed.upstream;
     }
 
-    /** The masks of a scenario. The digest separates names that differ only in other characters. */
+    /** The masks of a scenario. */
     static SinkMasks ofScenario(Dag dag) {
+        return ofAllSinks(dag, name(dag));
+    }
+
+    /** Returns the ID under which the masks of a scenario are recorded. */
+    static String id(Dag dag) {
+        return ContractVersion.MASKS_PREFIX + name(dag);
+    }
+
+    /** The digest separates names that differ only in other characters. */
+    private static String name(Dag dag) {
         String name = dag.scenario().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         String shortened = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
-        return ofAllSinks(dag, shortened + "-" + Approvals.digest(dag.scenario()));
+        return shortened + "-" + Approvals.digest(dag.scenario());
     }
 
     /** The masks of a DAG that replaces the current DAG of a deployment. */

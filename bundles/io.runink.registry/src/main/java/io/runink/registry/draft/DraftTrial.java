@@ -8,11 +8,11 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.Program;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.error.Problem;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
-import io.runink.api.run.Runs;
 import io.runink.json.Json;
 import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
@@ -20,6 +20,7 @@ import io.runink.registry.contract.PersonalColumns;
 import io.runink.registry.dag.DagUploads;
 import io.runink.service.ProblemDetail;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.SampleFile;
 import io.runink.service.plan.ChangeError;
@@ -65,7 +66,9 @@ public record DraftTrial(ServiceContext context, Path scratch) {
     public DraftPreview run(DraftSample request) throws IOException {
         SampleFile sample = SampleFile.of("sample", request.extension());
         Path file = scratch.resolve(sample.name());
-        DagArchive archive = admit(new DraftCompiler(context, split(request, file)).compile());
+        InternalRuns runs = new InternalRuns(context, InternalPurpose.TEST);
+        DagArchive archive =
+                admit(runs, new DraftCompiler(context, split(request, file)).compile());
         Dag dag = archive.dag();
         Map<String, String> inputs =
                 dag.nodes(Node.Source.class)
@@ -75,7 +78,7 @@ public record DraftTrial(ServiceContext context, Path scratch) {
                         .filter(it -> it instanceof Node.Sink || it instanceof Node.Dlq)
                         .collect(Collectors.toMap(Node::name, it -> "json://" + output(dag, it)));
         RunReport report =
-                context.runInternal(
+                runs.run(
                         RunRequest.builder(archive, scratch)
                                 .inputs(inputs)
                                 .outputs(outputs)
@@ -83,9 +86,7 @@ public record DraftTrial(ServiceContext context, Path scratch) {
                                 .build()
                                 .sampled(),
                         CAPACITY_WAIT);
-        if (report.status().equals(RunStatus.HELD.text())) {
-            context.need(Runs.class).discard(report.run());
-        }
+
         boolean completed = report.status().equals(RunStatus.COMPLETED.text());
         List<DraftOutput> written = new ArrayList<>();
         List<DeadLetter> rejected = new ArrayList<>();
@@ -130,7 +131,7 @@ public record DraftTrial(ServiceContext context, Path scratch) {
     }
 
     /** Applies the conditions of an uploaded DAG, and returns the copy to run. */
-    private DagArchive admit(DagCompiler.Compiled compiled) throws IOException {
+    private DagArchive admit(InternalRuns runs, DagCompiler.Compiled compiled) throws IOException {
         Path jar = Files.write(scratch.resolve("draft.jar"), compiled.jar());
         DagArchive archive =
                 context.compiler().open("draft.jar", jar).orThrow().inHerd(context.caller().herd());
@@ -144,8 +145,7 @@ public record DraftTrial(ServiceContext context, Path scratch) {
         }
         // A trial neither proposes a version nor becomes the baseline for later masks.
         var _ = Admission.check(context, dag, archive.digest(), Destination.DECLARED, false);
-        Files.write(jar, context.compiler().rewrite(archive, internal(dag)));
-        return context.compiler().open("draft.jar", jar).orThrow();
+        return runs.derive(archive, internal(dag), scratch);
     }
 
     /**

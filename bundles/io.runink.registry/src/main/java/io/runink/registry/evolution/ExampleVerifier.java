@@ -1,21 +1,17 @@
 package io.runink.registry.evolution;
 
-import io.runink.api.access.Action;
-import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
-import io.runink.api.barn.BarnCommand;
 import io.runink.api.contract.Contract;
-import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.RuninkException;
 import io.runink.api.evolution.Change;
 import io.runink.api.evolution.Comparison;
 import io.runink.api.evolution.Example;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -79,7 +75,7 @@ final class ExampleVerifier {
         if (datasets.isEmpty()) {
             return Map.of();
         }
-        try (TemporaryFolder folder = TemporaryFolder.make()) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
             return run(folder.path(), datasets);
         } catch (RuninkException e) {
             // The comparison remains valid; its examples are reported as not run.
@@ -102,39 +98,20 @@ final class ExampleVerifier {
                         .compile(
                                 new DagCompiler.Request("compare.dsl", "", List.of(), herd, folder))
                         .orThrow();
-        Path jar = folder.resolve("compare.jar");
-        Files.write(jar, carrier.jar());
-        Dag dag = ExampleDag.of(carrier.dag(), datasets);
-        byte[] bytes =
-                context.compiler()
-                        .rewrite(new DagArchive(carrier.dag(), carrier.digest(), jar), dag);
-        Files.write(jar, bytes);
-        DagArchive archive = context.compiler().open(jar.toString(), jar).orThrow();
-        record(archive);
+        InternalRuns runs = new InternalRuns(context, InternalPurpose.TEST);
+        DagArchive archive = runs.derive(carrier, ExampleDag.of(carrier.dag(), datasets), folder);
+        runs.register(herd, archive);
         Path queue = folder.resolve("queue.json");
         RunReport report =
-                context.run(
+                runs.complete(
                         new RunRequest(
                                 archive, Map.of(), Map.of(), null, true, true, queue, folder));
-        if (!report.status().equals(RunStatus.COMPLETED.text())) {
-            throw new RuninkException(report.problems());
-        }
         Violations violations = Violations.of(report, queue);
         Map<Example, ExampleVerdict> outcomes = new LinkedHashMap<>();
         for (int i = 0; i < datasets.size(); i++) {
             outcomes.putAll(datasets.get(i).outcomes(i, violations));
         }
         return outcomes;
-    }
-
-    /** The DAG is generated, so a user who may start runs needs no right to record it. */
-    private void record(DagArchive archive) {
-        Barn barn = context.need(Barn.class);
-        if (context.who().kind() != Principal.Kind.OWNER
-                && barn.image().herds().containsKey(herd)
-                && context.may(Action.RUN_START, herd)) {
-            barn.submit(new BarnCommand.PutDag(herd, archive.dag().scenario(), archive.digest()));
-        }
     }
 
     /** The relevant members of a line in the dead-letter queue. */

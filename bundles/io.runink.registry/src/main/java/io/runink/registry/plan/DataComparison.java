@@ -9,6 +9,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunRecord;
@@ -18,6 +19,7 @@ import io.runink.api.run.RunRequestBuilder;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.golden.GoldenTests;
@@ -65,7 +67,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
         if (obstacle.isPresent()) {
             return result(DataVerdict.SKIPPED, obstacle.get(), List.of());
         }
-        try (TemporaryFolder scratch = TemporaryFolder.make()) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(state.context())) {
             return compare(before, deployed, scratch.path());
         } catch (RuninkException e) {
             return result(DataVerdict.SKIPPED, e.problems().getFirst().text(), List.of());
@@ -119,7 +121,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
                         folder);
         Output now;
         try {
-            now = new Output(archive.dag(), folder, context.run(request));
+            now = new Output(archive.dag(), folder, runs().run(request));
         } catch (RuninkException e) {
             Problem problem = e.problems().getFirst();
             return failed(problem.text(), problem.remedy());
@@ -162,8 +164,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
                 RunRequest.builder(before.archive(), Path.of(deployed.workspace()))
                         .inputs(deployed.inputs())
                         .parameters(deployed.parameters());
-        return new Output(
-                dag, folder, state.context().run(request(builder, dag, deployed, folder)));
+        return new Output(dag, folder, runs().run(request(builder, dag, deployed, folder)));
     }
 
     private RunRequest request(RunRequestBuilder builder, Dag dag, Deployment deployed, Path folder)
@@ -207,5 +208,9 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
 
     private DataDifference result(DataVerdict verdict, String reason, List<SinkDifference> sinks) {
         return new DataDifference(target.name(), verdict, reason, sinks);
+    }
+
+    private InternalRuns runs() {
+        return new InternalRuns(state.context(), InternalPurpose.COMPARISON);
     }
 }

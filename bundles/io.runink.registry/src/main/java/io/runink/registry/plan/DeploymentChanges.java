@@ -1,6 +1,7 @@
 package io.runink.registry.plan;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Authority;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
@@ -11,8 +12,11 @@ import io.runink.api.error.Problem;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.WorkflowRules;
 import io.runink.registry.contract.PersonalColumns;
+import io.runink.registry.contract.ProtectionReport;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
+import io.runink.service.lineage.ColumnProtection;
+import io.runink.service.lineage.ColumnProtection.ProtectionState;
 import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.ProjectBundle;
 import java.util.ArrayList;
@@ -242,6 +246,9 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
         Map<String, String> before =
                 target.before() == null ? Map.of() : personalColumns(target.before());
         List<String> details = new ArrayList<>();
+        Map<String, List<String>> known =
+                target.before() == null ? Map.of() : protections(target.before());
+        Map<String, List<String>> protections = protections(target.after());
         personalColumns(target.after())
                 .forEach((column, mask) -> {
                     String old = before.get(column);
@@ -260,7 +267,32 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
                                         "mask or drop it, unless the readers may see it"));
                     }
                 });
+        protections.forEach((column, lines) -> {
+            if (!lines.equals(known.get(column))) {
+                lines.forEach(it -> details.add("protection of " + column + ": " + it));
+            }
+        });
         return details;
+    }
+
+    /** Returns what {@code runi lineage} shows for each column, by its name and dataset. */
+    private Map<String, List<String>> protections(BoundPipeline pipeline) {
+        Dag dag = pipeline.archive().dag();
+        ProtectionReport report =
+                new ProtectionReport(state.context(), pipeline.herd(), dag, pipeline.uris());
+        Map<String, List<String>> columns = new TreeMap<>();
+        for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
+            for (Field field : dag.contract(sink.contract()).fields()) {
+                // Possible copies would add a line for each pair of columns.
+                columns.put(
+                        "'" + field.name() + "' in " + pipeline.uri(sink),
+                        report.of(sink, field.name()).stream()
+                                .filter(it -> it.state() != ProtectionState.POSSIBLE)
+                                .map(ColumnProtection::text)
+                                .toList());
+            }
+        }
+        return columns;
     }
 
     /** Returns a problem for each column that the deployed DAG masks, and the new one does not. */

@@ -5,6 +5,7 @@ import io.runink.api.dag.Node;
 import io.runink.json.Json;
 import io.runink.registry.contract.PersonalColumns;
 import io.runink.registry.plan.DataComparison.Output;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.golden.GoldenResult.ChangedRow;
@@ -70,7 +71,7 @@ final class OutputRows {
         }
         List<SinkDifference> differences = new ArrayList<>();
         for (Dag sink : sinks.values()) {
-            try (TemporaryFolder scratch = TemporaryFolder.make()) {
+            try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
                 differences.add(compare(sink, scratch.path()));
             }
         }

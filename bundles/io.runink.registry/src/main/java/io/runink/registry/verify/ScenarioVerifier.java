@@ -14,16 +14,17 @@ import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
-import io.runink.api.run.Runs;
 import io.runink.api.table.SinkColumns;
 import io.runink.registry.contract.PersonalColumns;
 import io.runink.service.ServiceError;
+import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
@@ -31,7 +32,6 @@ import io.runink.service.verify.VerifyService.TargetCounts;
 import io.runink.service.verify.VerifyService.TargetVerdict;
 import io.runink.service.verify.VerifyService.VerifiedTarget;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +123,7 @@ public final class ScenarioVerifier {
         List<SinkTarget> readable =
                 all.stream().filter(it -> !results.containsKey(it.name())).toList();
         if (!readable.isEmpty()) {
-            try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+            try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
                 compareAll(readable, scratch.path());
             } catch (IOException e) {
                 throw AtomicFile.unwritable("a temporary directory", e);
@@ -181,7 +181,7 @@ public final class ScenarioVerifier {
 
     /** One missing table fails the run that reads it, so a failed batch is tried in halves. */
     private void compareBatch(List<SinkTarget> batch, TestRun expected) throws IOException {
-        try (TemporaryFolder scratch = TemporaryFolder.inHome(context.kernel().home())) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Optional<TestRun> actual =
                     run(
                             dags.actual(batch, hidden),
@@ -216,13 +216,23 @@ public final class ScenarioVerifier {
             throws IOException {
         List<Problem> problems;
         try {
-            RunReport report = context.runInternal(request(derived, replaced, directory), null);
+            // The rows of an erased person that remain in a target are differences.
+            InternalRuns runs =
+                    new InternalRuns(
+                            context,
+                            side.equals("target")
+                                    ? InternalPurpose.PREVIEW
+                                    : InternalPurpose.COMPARISON);
+            RunReport report =
+                    runs.run(
+                            request(
+                                    runs.derive(request.archive(), derived, directory),
+                                    replaced,
+                                    directory));
             if (report.status().equals(RunStatus.COMPLETED.text())) {
                 return Optional.of(new TestRun(derived, directory, report));
             }
-            if (report.status().equals(RunStatus.HELD.text())) {
-                context.need(Runs.class).discard(report.run());
-            }
+
             failures += report.status().equals(RunStatus.CANCELLED.text()) ? FAILURES_MAX : 0;
             problems = report.problems();
         } catch (RuninkException e) {
@@ -238,11 +248,8 @@ public final class ScenarioVerifier {
         return Optional.empty();
     }
 
-    private RunRequest request(Dag derived, Map<String, String> replaced, Path directory)
-            throws IOException {
-        Path jar = directory.resolve("compared.jar");
-        Files.write(jar, context.compiler().rewrite(request.archive(), derived));
-        DagArchive archive = context.compiler().open(jar.toString(), jar).orThrow();
+    private RunRequest request(DagArchive archive, Map<String, String> replaced, Path directory) {
+        Dag derived = archive.dag();
         Barn barn = context.need(Barn.class);
         // The DAG is derived from an admitted one, so the caller needs no right to record it.
         if (barn.image().herds().containsKey(dag.herd())) {

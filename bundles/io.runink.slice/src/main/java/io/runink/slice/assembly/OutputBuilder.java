@@ -8,6 +8,7 @@ import io.runink.slice.pipeline.Counters;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.Stage;
 import io.runink.slice.plugin.MemoryBudget;
+import io.runink.slice.routing.ErasedRowFilter;
 import io.runink.slice.routing.NodeOutput;
 import io.runink.slice.routing.Router;
 import io.runink.slice.step.Work.Form;
@@ -18,6 +19,8 @@ import io.runink.slice.validation.Enforcement;
 import io.runink.slice.validation.RuleActions;
 import io.runink.slice.validation.RuleBinder;
 import io.runink.spi.contract.Check;
+import io.runink.spi.step.KeptRows;
+import io.runink.support.erasure.Suppression;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +35,7 @@ final class OutputBuilder {
     private final RuleBinder rules;
     private final Map<String, Counters> counters;
     private final QualityReport report;
+    private final List<Suppression.Comparison> erased;
     private final List<Rejector> rejectors = new ArrayList<>();
 
     /**
@@ -44,8 +48,10 @@ final class OutputBuilder {
             EdgeBuilder edges,
             MemoryBudget memory,
             Map<String, Counters> counters,
-            QualityReport report) {
+            QualityReport report)
+            throws IOException {
         this.context = context;
+        this.erased = context.grants().erased();
         this.edges = edges;
         this.rules = new RuleBinder(context.plugins(), memory);
         this.counters = counters;
@@ -95,13 +101,32 @@ final class OutputBuilder {
                         unanswered,
                         context.allocator());
 
-        return new NodeOutput(
-                counters(node),
-                enforcement,
-                router,
-                all,
-                rejections,
-                context.dag().node(node) instanceof Node.Source);
+        NodeOutput output =
+                new NodeOutput(
+                        counters(node),
+                        enforcement,
+                        router,
+                        all,
+                        rejections,
+                        context.dag().node(node) instanceof Node.Source);
+        for (boolean suppresses : List.of(true, false)) {
+            List<Suppression.Comparison> keys =
+                    erased.stream()
+                            .filter(it ->
+                                    it.column().node().equals(node)
+                                            && it.column().suppresses() == suppresses)
+                            .toList();
+            if (!keys.isEmpty()) {
+                output.filterWith(
+                        new ErasedRowFilter(
+                                keys,
+                                counters(node),
+                                new KeptRows(context.allocator()),
+                                report,
+                                context.part() == null));
+            }
+        }
+        return output;
     }
 
     private Enforcement enforcement(

@@ -7,6 +7,7 @@ import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.engine.KeyedSteps;
 import io.runink.api.slice.Claim;
+import io.runink.api.slice.Endpoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -123,7 +124,10 @@ final class EngineDag {
                         dag.policy(),
                         dag.authorities(),
                         dag.proposal()),
-                List.of(),
+                // Tasks open the other descriptors themselves. This one tells them that it exists.
+                claim.endpoints().stream()
+                        .filter(it -> it.role() == Endpoint.Role.ERASED_KEYS)
+                        .toList(),
                 claim.configuration(),
                 claim.bookmarks(),
                 List.of(),

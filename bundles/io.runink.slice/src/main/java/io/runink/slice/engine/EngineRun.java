@@ -9,6 +9,7 @@ import io.runink.api.run.RunReport.RuleFigures;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.PartAnswer;
+import io.runink.api.slice.PartWork;
 import io.runink.api.slice.SliceMessage.Figures;
 import io.runink.api.slice.SliceMessage.Prepared;
 import io.runink.api.slice.SourcePart;
@@ -16,6 +17,7 @@ import io.runink.slice.assembly.EdgeRelay;
 import io.runink.slice.assembly.EngineSinks;
 import io.runink.slice.assembly.SliceContext;
 import io.runink.slice.error.Failures;
+import io.runink.slice.host.Grant;
 import io.runink.slice.host.GrantedSecrets;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.SliceWork;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -117,9 +120,10 @@ public final class EngineRun implements SliceWork {
                 Files.createDirectories(folder.resolve("files"));
             }
             Endpoint classes = context.grants().endpointTo(Endpoint.Role.CODE, "");
-            try (InputStream jar = context.grants().of(classes).input();
-                    OutputStream copy = staging.create(code)) {
-                jar.transferTo(copy);
+            copy(context.grants().of(classes), staging, code);
+            Optional<Grant> erased = context.grants().erasedKeys();
+            if (erased.isPresent()) {
+                copy(erased.get(), staging, PartWork.erasedKeys(code));
             }
             sources.open();
             return bucket
@@ -135,6 +139,13 @@ public final class EngineRun implements SliceWork {
                             + "': "
                             + Failures.reason(e),
                     "make sure that this node can write to it and that it has free space");
+        }
+    }
+
+    private static void copy(Grant grant, Staging staging, Path file) throws IOException {
+        try (InputStream in = grant.input();
+                OutputStream out = staging.create(file)) {
+            in.transferTo(out);
         }
     }
 

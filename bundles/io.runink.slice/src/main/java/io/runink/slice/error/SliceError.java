@@ -87,7 +87,11 @@ public enum SliceError implements ErrorCode {
     /** A hold: a sink would delete rows that may only have been rejected. */
     UNKNOWN_KEYS("RNK-SLICE-051", USER, RUN_FAILED),
     /** A warning: a new column is empty in the existing rows of a table. */
-    COLUMN_ADDED("RNK-SLICE-052", USER, RUN_FAILED);
+    COLUMN_ADDED("RNK-SLICE-052", USER, RUN_FAILED),
+    /** A warning: the rows of erased persons were omitted. */
+    SUPPRESSED("RNK-SLICE-053", USER, RUN_FAILED),
+    /** A warning: a legal hold prevents that. */
+    NOT_SUPPRESSED("RNK-SLICE-054", USER, RUN_FAILED);
 
     private final String code;
     private final ErrorType type;

@@ -10,6 +10,8 @@ import io.runink.slice.error.Failures;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.StagingFile;
+import io.runink.support.erasure.Suppression;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -118,6 +120,22 @@ public final class Grants {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the descriptor of the erased keys, if the slice must compare its rows with any. */
+    public Optional<Grant> erasedKeys() {
+        return only(Endpoint.Role.ERASED_KEYS);
+    }
+
+    /** Reads the comparisons with erased keys. */
+    public List<Suppression.Comparison> erased() throws IOException {
+        Optional<Grant> grant = erasedKeys();
+        if (grant.isEmpty()) {
+            return List.of();
+        }
+        try (InputStream message = new BufferedInputStream(grant.get().input())) {
+            return Suppression.read(message);
+        }
     }
 
     /** Returns the slice's scratch space, if it was granted any. */

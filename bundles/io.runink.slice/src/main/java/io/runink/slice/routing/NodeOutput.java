@@ -6,6 +6,7 @@ import io.runink.slice.pipeline.RowIdentities;
 import io.runink.slice.pipeline.Stage;
 import io.runink.slice.validation.Enforcement;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class NodeOutput {
     private final List<Rejector> rejectors;
     private final Stage rejections;
     private final boolean reads;
+    private final List<ErasedRowFilter> erased = new ArrayList<>();
 
     /**
      * Creates the output of a node.
@@ -44,6 +46,11 @@ public final class NodeOutput {
         this.reads = reads;
     }
 
+    /** Omits the rows of erased persons. Call before the first row. */
+    public void filterWith(ErasedRowFilter filter) {
+        erased.add(filter);
+    }
+
     public Counters counters() {
         return counters;
     }
@@ -53,11 +60,15 @@ public final class NodeOutput {
         if (reads) {
             counters.read(batch.getRowCount(), RowIdentities.sum(batch));
         }
+        VectorSchemaRoot rows = batch;
+        for (ErasedRowFilter filter : erased) {
+            rows = filter.apply(rows);
+        }
         if (enforcement == null) {
-            pass(batch);
+            pass(rows);
             return;
         }
-        enforcement.add(batch);
+        enforcement.add(rows);
         while (enforcement.full()) {
             pass(enforcement.next());
         }
@@ -81,6 +92,7 @@ public final class NodeOutput {
 
     /** Signals the end of the node's output. */
     public void end() throws IOException {
+        erased.forEach(ErasedRowFilter::end);
         if (enforcement != null) {
             while (!enforcement.isEmpty()) {
                 pass(enforcement.next());

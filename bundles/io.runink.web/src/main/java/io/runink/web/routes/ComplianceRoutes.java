@@ -13,6 +13,7 @@ import io.runink.service.compliance.ComplianceService.ContractChangeQuery;
 import io.runink.service.compliance.ContractChangeReport;
 import io.runink.service.compliance.ErasureCertificate;
 import io.runink.service.compliance.ErasureList;
+import io.runink.service.compliance.ErasureList.ErasureSummary;
 import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.ErasureService.ErasureId;
@@ -108,6 +109,33 @@ final class ComplianceRoutes {
                                     ErasureService::reject,
                                     ErasureId.class,
                                     RejectedErasure.class),
+                    ERASURES.post(
+                                    "compliance/erasures/{erasure}/lift",
+                                    "requestLift",
+                                    "Request that runs load an erased person again")
+                            .calls(
+                                    SECRET_WRITE,
+                                    ErasureService::requestLift,
+                                    ErasureId.class,
+                                    ErasureSummary.class),
+                    ERASURES.post(
+                                    "compliance/erasures/{erasure}/lift/approve",
+                                    "approveLift",
+                                    "Approve another user's request to lift a suppression")
+                            .calls(
+                                    SECRET_WRITE,
+                                    ErasureService::approveLift,
+                                    ErasureId.class,
+                                    ErasureSummary.class),
+                    ERASURES.post(
+                                    "compliance/erasures/{erasure}/lift/reject",
+                                    "rejectLift",
+                                    "Reject a request to lift a suppression")
+                            .calls(
+                                    SECRET_WRITE,
+                                    ErasureService::rejectLift,
+                                    ErasureId.class,
+                                    ErasureSummary.class),
                     REPORTS.get(
                                     "compliance/access",
                                     "getColumnAccess",

@@ -1,0 +1,75 @@
+package io.runink.agent.grant;
+
+import io.runink.agent.error.AgentError;
+import io.runink.api.dag.Dag;
+import io.runink.api.error.RuninkException;
+import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.SubjectScope;
+import io.runink.api.log.DecisionLog;
+import io.runink.api.node.HomeReplica;
+import io.runink.api.plan.InternalPurpose;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.support.erasure.DigestKey;
+import io.runink.support.erasure.ErasedKeys;
+import io.runink.support.erasure.Suppression;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The digests of erased persons that this home stores.
+ *
+ * @param log waits for the decision log, from which their key is derived
+ */
+public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<DecisionLog>> log) {
+
+    /**
+     * Returns the comparisons that a run requires; empty if it requires none.
+     *
+     * @throws RuninkException if they are unknown, because the run could restore erased rows
+     */
+    public Optional<Suppression> of(RunRecord run, Dag dag, Map<String, String> uris) {
+        RunOrigin origin = run.origin();
+        boolean applies =
+                origin == null
+                        || InternalPurpose.of(origin.again())
+                                .map(InternalPurpose::omitsErasedPersons)
+                                .orElse(true);
+        if (!applies || dag.contracts().stream().noneMatch(SubjectScope::possible)) {
+            return Optional.empty();
+        }
+        // A node deletes its copy before it fetches a replacement, so an absence is checked again.
+        return read(run.herd(), dag, uris)
+                .or(() -> replica.active() ? read(run.herd(), dag, uris) : Optional.empty());
+    }
+
+    private Optional<Suppression> read(String herd, Dag dag, Map<String, String> uris) {
+        if (!replica.isCurrent(DigestKey.DIRECTORY)) {
+            throw unknown("this node does not have their current version");
+        }
+        if (Files.notExists(home.resolve(DigestKey.DIRECTORY))) {
+            return Optional.empty();
+        }
+        DigestKey key =
+                DigestKey.of(
+                        log.get().orElseThrow(() -> unknown("the decision log has not started")),
+                        herd);
+        try {
+            return Optional.of(ErasedKeys.read(key.file(home)))
+                    .filter(it -> !it.scopes().isEmpty())
+                    .map(it -> new Suppression(ColumnLabels.of(dag), uris, it, key));
+        } catch (IOException e) {
+            throw unknown("'" + key.file(home) + "' cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static RuninkException unknown(String cause) {
+        return AgentError.ERASED_KEYS.exception(
+                "the keys of erased persons are unavailable, because " + cause,
+                "try again; see 'runi barn status', or copy the file from a backup");
+    }
+}

@@ -1,0 +1,152 @@
+package io.runink.compliance.pipeline;
+
+import io.runink.api.barn.Barn;
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.flow.SubjectScope;
+import io.runink.api.lineage.DataFlow;
+import io.runink.api.lineage.DatasetName;
+import io.runink.service.compliance.Coverage;
+import io.runink.service.context.ServiceContext;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The existing datasets that may have personal data according to lineage, whatever wrote them. They
+ * are the scope of searches, which must provide evidence for each.
+ */
+public final class PersonalOutputs {
+
+    private final ServiceContext context;
+    private final Set<DatasetName> personal = new HashSet<>();
+    private final Set<DatasetName> afterTasks = new HashSet<>();
+    private final Set<DataFlow> ofTasks = new HashSet<>();
+    private final Map<String, String> scope = new HashMap<>();
+
+    /** Follows the personal data of the latest run of each pipeline version. */
+    public PersonalOutputs(ServiceContext context, List<PipelineRun> runs) {
+        this.context = context;
+        for (PipelineRun by : runs) {
+            by.ends()
+                    .filter(it -> SubjectScope.possible(by.contract(it)))
+                    .forEach(it -> personal.add(by.dataset(context, it)));
+        }
+        int known = -1;
+        while (known != personal.size() + afterTasks.size()) {
+            known = personal.size() + afterTasks.size();
+            runs.forEach(by -> by.flows().forEach(it -> follow(by, it)));
+        }
+    }
+
+    private void follow(PipelineRun by, DataFlow flow) {
+        DatasetName to = flow.to();
+        TaskNode task = TaskNode.of(by.dag()).orElse(null);
+        // A task that declares no inputs can read anything in the database that it writes to.
+        boolean undeclared =
+                task != null
+                        && task.values(TaskNode.READS).isEmpty()
+                        && !task.values(TaskNode.WRITES).isEmpty()
+                        && !to.local()
+                        && personal.stream().anyMatch(it -> it.namespace().equals(to.namespace()));
+        if (!undeclared && !personal.contains(to) && Collections.disjoint(flow.from(), personal)) {
+            return;
+        }
+        boolean copied =
+                task != null && (undeclared || !Collections.disjoint(flow.from(), personal));
+        personal.add(to);
+        if (copied || !Collections.disjoint(flow.from(), afterTasks)) {
+            afterTasks.add(to);
+        }
+        if (!mayExist(to)) {
+            return;
+        }
+        if (copied) {
+            ofTasks.add(flow);
+            scope.put(
+                    to.uri(),
+                    "the task of '" + flow.pipeline() + "' may have copied personal data to it");
+        } else if (task == null) {
+            scope.putIfAbsent(to.uri(), "it derives from personal data that was not searched");
+        }
+    }
+
+    /**
+     * Discarded output has no namespace. Another node may have an absent file, and nodes are asked
+     * only about the outputs of searched runs.
+     */
+    private boolean mayExist(DatasetName dataset) {
+        if (!dataset.local()) {
+            return !dataset.namespace().isEmpty();
+        }
+        Path path = Path.of(dataset.name());
+        return !DatasetFiles.of(path).isEmpty()
+                || !DatasetFiles.of(path.resolve("**")).isEmpty()
+                || (afterTasks.contains(dataset) && !context.need(Barn.class).alone());
+    }
+
+    /** Returns the flows of the tasks that may have copied personal data. */
+    public List<DataFlow> ofTasks() {
+        return ofTasks.stream()
+                .sorted(
+                        Comparator.comparing((DataFlow it) -> it.to().uri())
+                                .thenComparing(DataFlow::pipeline))
+                .toList();
+    }
+
+    /** Returns the datasets, without any evidence. */
+    public Coverage coverage() {
+        return new Coverage(scope);
+    }
+
+    /**
+     * Adds the evidence of runs whose rows were traced or searched. What a task wrote has none,
+     * unless a pipeline reads the file with a subject key. A pipeline without personal data is only
+     * traced, so its outputs are as well covered as its inputs.
+     */
+    public Coverage afterSearching(List<PipelineRun> runs) {
+        Coverage coverage = coverage();
+        Set<DatasetName> copies = ofTasks.stream().map(DataFlow::to).collect(Collectors.toSet());
+        List<DataFlow> traced = new ArrayList<>();
+        for (PipelineRun by : runs) {
+            by.dag()
+                    .nodes(Node.Source.class)
+                    .filter(it -> !SubjectScope.declared(by.contract(it)).isEmpty())
+                    .map(it -> by.dataset(context, it))
+                    .filter(DatasetName::local)
+                    .forEach(it -> coverage.checked(it.uri()));
+            for (DataFlow flow : by.flows()) {
+                boolean own = flow.run().isEmpty() || flow.run().equals(by.run().run());
+                if (own && !copies.contains(flow.to())) {
+                    traced.add(flow);
+                    if (EarlierRuns.personal(by.dag())) {
+                        coverage.checked(flow.to().uri());
+                    }
+                }
+            }
+        }
+        Set<String> open = new HashSet<>(coverage.unchecked().keySet());
+        traced.forEach(it -> open.remove(it.to().uri()));
+        int known = -1;
+        while (known != open.size()) {
+            known = open.size();
+            traced.stream()
+                    .filter(it -> coverage.lacks(it.to().uri()))
+                    .filter(it -> it.from().stream().anyMatch(from -> open.contains(from.uri())))
+                    .forEach(it -> open.add(it.to().uri()));
+        }
+        traced.stream()
+                .map(it -> it.to().uri())
+                .filter(it -> !open.contains(it))
+                .forEach(coverage::checked);
+        return coverage;
+    }
+}

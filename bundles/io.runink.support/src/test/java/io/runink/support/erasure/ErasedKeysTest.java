@@ -1,0 +1,98 @@
+package io.runink.support.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.runink.api.flow.SubjectScope;
+import io.runink.support.SipHash;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ErasedKeysTest {
+
+    private static final DigestKey KEY = new DigestKey(1, 2);
+    private static final ErasedKeys.Scope ALL =
+            new ErasedKeys.Scope(new SubjectScope("", Set.of(), Set.of()), Set.of());
+    private static final ErasedKeys.Scope MAIL =
+            new ErasedKeys.Scope(
+                    new SubjectScope("email", Set.of("staff"), Set.of("email")),
+                    Set.of("postgres://db/held"));
+    private static final String FIRST = "0000000000a1";
+    private static final String SECOND = "ffffffffffff";
+
+    private final ErasedKeys keys =
+            ErasedKeys.of(FIRST, ALL, "042", KEY)
+                    .with(ErasedKeys.of(SECOND, MAIL, "Ada@Example.com", KEY));
+
+    @TempDir Path folder;
+
+    private static boolean has(
+            ErasedKeys keys, ErasedKeys.Scope scope, KeyForm form, String value) {
+        byte[] bytes = form.canonical(value).orElseThrow().getBytes(StandardCharsets.UTF_8);
+        SipHash hasher = KEY.hasher();
+        hasher.compute(bytes, 0, bytes.length);
+        return new DigestSet(keys.digests(List.of(scope), form))
+                .contains(hasher.high(), hasher.low());
+    }
+
+    @Test
+    void aDigestAppliesOnlyToItsScopeAndForm() {
+        assertThat(has(keys, ALL, KeyForm.NUMBER, "4.20e1")).isTrue();
+        assertThat(has(keys, ALL, KeyForm.EXACT, " 042 ")).isTrue();
+        assertThat(has(keys, ALL, KeyForm.EXACT, "42")).isFalse();
+        assertThat(has(keys, MAIL, KeyForm.EXACT, "042")).isFalse();
+        assertThat(has(keys, MAIL, KeyForm.CASELESS, "ADA@example.com")).isTrue();
+        assertThat(has(keys, MAIL, KeyForm.EXACT, "ada@example.com")).isFalse();
+    }
+
+    @Test
+    void theStoredFormHasTheErasuresButNoKey() throws IOException {
+        Path file = Files.write(folder.resolve("keys"), keys.with(keys).bytes());
+
+        ErasedKeys read = ErasedKeys.read(file);
+
+        assertThat(read.bytes()).hasSameSizeAs(keys.bytes());
+        assertThat(read.erasures()).containsExactlyInAnyOrder(FIRST, SECOND);
+        assertThat(read.only(SECOND::equals).scopes()).containsExactly(MAIL);
+        assertThat(has(read, MAIL, KeyForm.EXACT, "Ada@Example.com")).isTrue();
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .doesNotContainIgnoringCase("example");
+    }
+
+    @Test
+    void aTruncatedFileIsAnErrorAndNotAShorterList() throws IOException {
+        byte[] bytes = keys.bytes();
+        for (int length = 0; length < bytes.length; length++) {
+            Path file = Files.write(folder.resolve("keys"), Arrays.copyOf(bytes, length));
+
+            assertThatThrownBy(() -> ErasedKeys.read(file)).hasMessageContaining("damaged");
+        }
+    }
+
+    @Test
+    void aSetOfAnySizeHasExactlyItsDigests() {
+        Random random = new Random(1);
+        for (int size : new int[] {0, 1, 2, 3, 4, 63, 64, 65, 100_000}) {
+            long[] digests = random.longs(2L * size).toArray();
+            DigestSet set = new DigestSet(digests);
+            int right = set.contains(random.nextLong(), random.nextLong()) ? -1 : 0;
+            for (int i = 0; i < digests.length; i += 2) {
+                right +=
+                        set.contains(digests[i], digests[i + 1])
+                                        && !set.contains(digests[i], ~digests[i + 1])
+                                ? 1
+                                : 0;
+            }
+
+            assertThat(right).isEqualTo(size);
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.runink.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Erased persons stay erased, although their sources still deliver them. */
+final class SuppressionIT {
+
+    private static final String CONTRACTS =
+            """
+            import io.runink.api.*;
+            interface Rows {
+                @Contract(id = "member", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "subjects", value = "members")
+                record Member(long id, @Pii @Format(Formats.EMAIL) String email, @AtLeast("0") int age) {}
+
+                @Contract(id = "guest", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "subjects", value = "guests")
+                record Guest(String id) {}
+
+                @Contract(id = "invoice", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "legal-hold", value = "tax law")
+                record Invoice(long id) {}
+
+                @Step("Bill")
+                static Invoice bill(Member it) { return new Invoice(it.id()); }
+
+                @Step("Keep")
+                static Member keep(Member it) { return it; }
+            }
+            """;
+
+    private static final String MEMBERS =
+            "@source(\"csv://members.csv\", contract=\"Member\", name=\"members\")\n";
+
+    @TempDir Path folder;
+    private Runi runi = new Runi(Path.of("unset"));
+    private TestHerd herd = TestHerd.named("unset", runi);
+
+    private void start(TestHerd defined) throws IOException {
+        herd = defined.inThreads().apply();
+        runi = herd.runi();
+        runi.write("Rows.java", CONTRACTS);
+        runi.write(
+                "members.csv",
+                "id,email,age\n42,ada@example.com,36\n7,bo@example.com,20\n 042 ,ada@example.com,-1\n");
+        scenario("ages", MEMBERS + "@step(\"select\", [\"age\"])\n");
+    }
+
+    private void scenario(String name, String tags) throws IOException {
+        runi.write(
+                name + ".dsl",
+                "@contract(\"Rows.java\")\nScenario: %1$s\n%2$s@sink(\"csv://%1$s.csv\")\n@dlq(\"json://%1$s-rejected.json\")\n"
+                        .formatted(name, tags));
+    }
+
+    private String erase(String... person) {
+        String id =
+                herd.run(Trade.concat(person, "compliance", "erase", "--request", "--json"))
+                        .json()
+                        .path("request")
+                        .asText();
+        assertThat(runi.run("compliance", "approve", id, "--json").json().path("state").asText())
+                .isEqualTo("done");
+        return id;
+    }
+
+    private List<String> lines(String file) throws IOException {
+        return Files.readAllLines(runi.folder().resolve(file));
+    }
+
+    private JsonNode erasure() {
+        return herd.run("compliance", "erasures", "--json").exits(0).json().at("/erasures/0");
+    }
+
+    @Test
+    void theRowsAreCountedButNeitherWrittenNorRejected() throws IOException {
+        start(TestHerd.in(folder));
+        runi.write("guests.csv", "id\n42\n");
+        scenario("visits", "@source(\"csv://guests.csv\", contract=\"Guest\")\n");
+        herd.complete("ages.dsl");
+        herd.complete("visits.dsl");
+        erase("42", "--subjects", "members");
+
+        JsonNode report = herd.inProcesses().apply().complete("ages.dsl");
+
+        assertThat(lines("ages.csv")).containsExactly("age", "20");
+        assertThat(lines("ages-rejected.json")).isEmpty();
+        assertThat(report.path("warnings").toString())
+                .contains("RNK-SLICE-053", "'members' suppressed 2 rows");
+        assertThat(report.at("/balance/nodes/0/in/rows").asInt()).isEqualTo(3);
+        assertThat(report.at("/balance/nodes/0/filtered/rows").asInt()).isEqualTo(2);
+        herd.inThreads().apply();
+        assertThat(herd.complete("visits.dsl").at("/rows/written").asInt()).isOne();
+        runi.run("runs", "repeat", report.path("run").asText()).exits(0);
+        assertThat(herd.run("compliance", "find", "42", "--subjects", "members").out())
+                .containsPattern("members.csv +2");
+        assertThat(runi.run("why-not", "id=42", "--run", report.path("run").asText()).toString())
+                .contains("the person was erased");
+    }
+
+    @Test
+    void anErasureByAnotherColumnIgnoresCaseAndAlsoAppliesToTypedRows() throws IOException {
+        start(TestHerd.in(folder));
+        runi.write(
+                "copy.dsl",
+                "@contract(\"Rows.java\")\nScenario: copy\n"
+                        + MEMBERS
+                        + "@sink(\"parquet://members.parquet\", reveal=\"email\")\n@dlq(\"json://copy.json\")\n");
+        herd.complete("copy.dsl");
+        Files.copy(folder.resolve("members.parquet"), folder.resolve("old.parquet"));
+        scenario(
+                "typed",
+                MEMBERS.replace("csv://members.csv", "parquet://old.parquet")
+                        + "@step(\"select\", [\"age\"])\n");
+        erase("BO@example.com", "--column", "email");
+
+        herd.complete("typed.dsl");
+        assertThat(lines("typed.csv")).containsExactly("age", "36");
+
+        erase("42");
+        herd.complete("typed.dsl");
+        assertThat(lines("typed.csv")).containsExactly("age");
+    }
+
+    @Test
+    void anOutputUnderLegalHoldKeepsItsRows() throws IOException {
+        start(TestHerd.in(folder));
+        scenario(
+                "invoices",
+                MEMBERS
+                        + "@step(\"select\", [\"age\"])\n@sink(\"csv://also.csv\", name=\"also\")\n@step(\"Bill\", from=\"members\")\n");
+        herd.complete("invoices.dsl");
+        erase("42");
+
+        JsonNode report = herd.complete("invoices.dsl");
+
+        assertThat(lines("invoices.csv")).containsExactly("id", "42", "7");
+        assertThat(report.path("warnings").toString())
+                .contains("RNK-SLICE-054", "passed on 2 rows");
+    }
+
+    @Test
+    void otherPersonsWhoseKeysBecomeEqualAreLoaded() throws IOException {
+        start(TestHerd.in(folder));
+        runi.write("guests.csv", "id\n1\n");
+        scenario("visits", "@source(\"csv://guests.csv\", contract=\"Guest\")\n");
+        scenario(
+                "decades",
+                MEMBERS
+                        + "@step(\"mask\", \"id\", with=\"generalize\", to=\"10\", name=\"round\")\n@step(\"Keep\")\n@step(\"select\", [\"id\"])\n");
+        runi.write("members.csv", "id,email,age\n40,ada@example.com,36\n43,bo@example.com,20\n");
+        herd.complete("ages.dsl");
+        herd.complete("visits.dsl");
+        erase("40");
+        runi.write("guests.csv", "id\n40\n");
+
+        herd.complete("decades.dsl");
+        herd.complete("visits.dsl");
+
+        assertThat(lines("decades.csv")).containsExactly("id", "40");
+        assertThat(lines("visits.csv")).containsExactly("id", "40");
+    }
+
+    @Test
+    void aRestoreKeepsTheSuppressionUntilTwoUsersLiftIt() throws IOException {
+        Runi own = new Runi(folder).with("XDG_CONFIG_HOME", folder.resolve("config").toString());
+        String id;
+        try (DedicatedServer _ = new DedicatedServer(own)) {
+            start(TestHerd.named("club", own));
+            herd.complete("ages.dsl");
+            runi.write(
+                    "club.policy",
+                    "herd = \"club\"\n[[permit]]\nwho = [\"ann@example.com\", \"ben\"]\nwhat = [\"administrator\"]\n");
+            runi.run("policy", "apply", "club.policy").exits(0);
+            runi.run("barn", "backup", "early.backup").exits(0);
+            id =
+                    herd.run("compliance", "erase", "42", "--request", "--json")
+                            .json()
+                            .path("request")
+                            .asText();
+            runi.run("compliance", "approve", id, "--as", "ben").exits(1);
+        }
+
+        assertThat(runi.run("barn", "restore", "early.backup").exits(0).err())
+                .contains("RNK-COMPLIANCE-011", id);
+
+        try (DedicatedServer _ = new DedicatedServer(own)) {
+            assertThat(erasure().path("state").asText()).isEqualTo("undone");
+            assertThat(runi.run("compliance", "approve", id).exits(1).out())
+                    .contains("backup was restored");
+            assertThat(herd.complete("ages.dsl").at("/rows/written").asInt()).isOne();
+            aDamagedListFailsTheRun();
+            onlyASecondUserLifts(id);
+            assertThat(herd.complete("ages.dsl").at("/rows/written").asInt()).isEqualTo(2);
+        }
+    }
+
+    private void aDamagedListFailsTheRun() throws IOException {
+        try (Stream<Path> files = Files.list(runi.home().resolve("erasures/keys"))) {
+            Path file = files.findFirst().orElseThrow();
+            byte[] intact = Files.readAllBytes(file);
+            Files.write(file, new byte[0]);
+            assertThat(herd.run("run", "--scenario", "ages.dsl").exits(5).toString())
+                    .contains("RNK-AGENT-054");
+            Files.write(file, intact);
+        }
+    }
+
+    private void onlyASecondUserLifts(String id) {
+        assertThat(runi.run("compliance", "lift", id, "--approve", "--as", "ben").exits(4).err())
+                .contains("RNK-COMPLIANCE-010");
+        runi.run("compliance", "lift", id, "--as", "ben").exits(0);
+        runi.run("compliance", "lift", id, "--reject", "--as", "ann@example.com").exits(0);
+        assertThat(erasure().path("suppression").asText()).isEqualTo("active");
+        runi.run("compliance", "lift", id, "--as", "ann@example.com").exits(0);
+        assertThat(
+                        runi.run("compliance", "lift", id, "--approve", "--as", "Ann@example.com")
+                                .exits(4)
+                                .err())
+                .contains("RNK-COMPLIANCE-005");
+        assertThat(erasure().path("suppression").asText()).isEqualTo("lifting");
+        runi.run("compliance", "lift", id, "--approve", "--as", "ben").exits(0);
+        assertThat(erasure().path("suppression").asText()).isEqualTo("lifted");
+    }
+}
