@@ -72,6 +72,7 @@ BENCHMARKS = {
     "failover": Benchmark("failover/run --kills 1"),
     "gather": Benchmark("gather/run 1000 32"),
     "governed": Benchmark("governed/run --rows 1000 --reps 1", "mvn", "clickhouse spark"),
+    "governed-erased": Benchmark("governed/erased.py --rows 1000 --reps 1"),
     "install": Benchmark("RUNS=1 ./install", "release"),
     "kernels": Benchmark("kernels/run", "mvn"),
     "parquet": Benchmark("parquet/run", "mvn"),

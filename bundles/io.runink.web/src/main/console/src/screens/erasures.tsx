@@ -73,13 +73,24 @@ export function Erasures() {
 
 /** Offers to request, approve or reject that runs load an erased person again. */
 function Lift({ of, ask, working }: { of: Erasure; ask: (path: string) => void; working: boolean }) {
-  const button = (label: string, path: string, own: string | null = null) => {
-    const why = own ?? refusal(label, "secret.write", of.herd) ?? (path === "lift/approve" ? refusal(label, "run.release", of.herd) : null);
-    return <button class="plain" aria-disabled={why ? "true" : undefined} title={why ?? undefined} aria-busy={working} onClick={() => !why && ask(path)}>{label}</button>;
-  };
-  if (of.suppression === "active") return button("Request lift", "lift");
+  const [sure, setSure] = useState(false);
+  const button = (label: string, why: string | null, act: () => void) =>
+    <button aria-disabled={why ? "true" : undefined} title={why ?? undefined} aria-busy={working} onClick={() => !why && act()}>{label}</button>;
+  const denied = (label: string) => refusal(label, "secret.write", of.herd);
+  if (of.suppression === "active") return button("Request lift", denied("Request lift"), () => ask("lift"));
   if (of.suppression !== "lifting") return null;
-  return <>{button("Approve lift", "lift/approve", of.ownLift ? "You requested the lift, so another user must approve it." : null)}{button("Reject lift", "lift/reject")}</>;
+  const why = of.ownLift ? "You requested the lift, so another user must approve it." : denied("Approve lift") ?? refusal("Approve lift", "run.release", of.herd);
+  const approve = () => {
+    setSure(!sure);
+    if (sure) ask("lift/approve");
+  };
+  return (
+    <>
+      {sure && <span class="ask">Load this person's rows again?</span>}
+      {button("Approve lift", why, approve)}
+      {sure ? <button class="plain" onClick={() => setSure(false)}>Cancel</button> : button("Reject lift", denied("Reject lift"), () => ask("lift/reject"))}
+    </>
+  );
 }
 
 function Certified({ of }: { of: Certificate }) {

@@ -118,14 +118,20 @@ public final class DefaultErasureLog implements ErasureLog {
         for (Erasure it : newer) {
             // The home is standalone now, and its replica has stopped.
             Erasure marked =
-                    it.approved() == null
+                    !applies(it)
                             ? it
                             : (it.finished() == null ? it.done(it.left()) : it)
                                     .undone(Instant.now());
             AtomicFile.write(file(it.id()), file(it.id()).toString(), Json.bytes(marked));
         }
-        newer.stream().filter(it -> it.approved() != null).forEach(it -> undone.add(it.id()));
+        newer.stream().filter(DefaultErasureLog::applies).forEach(it -> undone.add(it.id()));
         return undone;
+    }
+
+    /** An erasure whose suppression was lifted must not be repeated. */
+    private static boolean applies(Erasure erasure) {
+        Erasure.Lift lift = erasure.lift();
+        return erasure.approved() != null && (lift == null || lift.approved() == null);
     }
 
     private static void copyKeys(Path file, Set<String> ids, Path target) throws IOException {

@@ -42,6 +42,13 @@ final class PersonalDataIT {
                 @Contract(id = "short", version = "1.0.0")
                 record Brief(@Length(max = 1) String cid, String reach) {}
 
+                @Contract(id = "size", version = "1.0.0")
+                @Label(name = "personal-data", value = "none")
+                record Size(int letters) {}
+
+                @Step("Count")
+                static Size count(Person it) { return new Size(it.email().length()); }
+
                 @Step("Fill")
                 static Person fill(Person it) { return new Person(it.id(), it.email(), it.email()); }
             }
@@ -140,6 +147,11 @@ final class PersonalDataIT {
                 .containsExactly(
                         "unmasked, from contact.phone; the sink's 'reveal' or role permits that");
         assertThat(protection("open.csv.seat")).isEmpty();
+        run("sizes", PEOPLE + "@step(\"Count\")\n");
+        assertThat(protection("sizes.csv.letters"))
+                .singleElement()
+                .asString()
+                .endsWith("contract 'size' declares that it has no personal data");
     }
 
     @Test

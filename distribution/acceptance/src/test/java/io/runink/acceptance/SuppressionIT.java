@@ -152,7 +152,7 @@ final class SuppressionIT {
     }
 
     @Test
-    void otherPersonsWhoseKeysBecomeEqualAreLoaded() throws IOException {
+    void onlyThePersonIsSuppressedWhateverHappensToKeysAndLabels() throws IOException {
         start(TestHerd.in(folder));
         runi.write("guests.csv", "id\n1\n");
         scenario("visits", "@source(\"csv://guests.csv\", contract=\"Guest\")\n");
@@ -171,6 +171,9 @@ final class SuppressionIT {
 
         assertThat(lines("decades.csv")).containsExactly("id", "40");
         assertThat(lines("visits.csv")).containsExactly("id", "40");
+
+        runi.write("Rows.java", CONTRACTS.replace("\"subject-key\"", "\"former-key\""));
+        assertThat(herd.complete("ages.dsl").at("/rows/filtered").asInt()).isOne();
     }
 
     @Test

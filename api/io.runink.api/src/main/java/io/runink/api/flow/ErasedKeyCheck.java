@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -23,10 +24,13 @@ public record ErasedKeyCheck(Node node, Field column, boolean suppresses) {
     /**
      * Returns the checks of a pipeline. A value that was only copied is not checked again.
      *
+     * @param keys returns the columns of a contract that identify the erased persons
      * @param heldElsewhere whether another pipeline has put the dataset of a sink under legal hold
      */
     public static List<ErasedKeyCheck> of(
-            ColumnLabels labels, SubjectScope scope, Predicate<Node> heldElsewhere) {
+            ColumnLabels labels,
+            Function<Contract, List<Field>> keys,
+            Predicate<Node> heldElsewhere) {
         ColumnFlow flow = labels.flow();
         Predicate<Node> held = heldElsewhere.or(it -> !labels.held(it).isEmpty());
         Set<String> beforeHeld = before(flow, held);
@@ -40,7 +44,7 @@ public record ErasedKeyCheck(Node node, Field column, boolean suppresses) {
                 Map<String, Boolean> own = copied(flow, node, checked);
                 boolean suppresses =
                         !beforeHeld.contains(node.name()) && labels.held(node).isEmpty();
-                for (Field column : compared(labels, scope, node)) {
+                for (Field column : compared(labels, keys, node)) {
                     Boolean before = own.get(column.name());
                     if (before == null || (suppresses && !before)) {
                         checks.add(new ErasedKeyCheck(node, column, suppresses));
@@ -56,9 +60,10 @@ public record ErasedKeyCheck(Node node, Field column, boolean suppresses) {
     /**
      * A masked value can equal the key of another person, as 43 does if it is generalized to 40.
      */
-    private static List<Field> compared(ColumnLabels labels, SubjectScope scope, Node node) {
+    private static List<Field> compared(
+            ColumnLabels labels, Function<Contract, List<Field>> keys, Node node) {
         Contract contract = labels.flow().output(node);
-        return scope.columns(contract).stream()
+        return keys.apply(contract).stream()
                 .filter(_ -> !contract.inferred())
                 .filter(column ->
                         labels.origins(node, column.name()).stream()

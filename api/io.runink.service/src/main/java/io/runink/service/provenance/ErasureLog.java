@@ -24,7 +24,7 @@ public interface ErasureLog {
      * Completes a restore: copies the erasures that the backup lacks, and their suppressed keys,
      * from the files that were replaced. Idempotent.
      *
-     * @return the IDs of the approved ones, whose deletions in the home have been undone
+     * @return the IDs of those that must be repeated
      */
     List<String> recover();
 

@@ -39,7 +39,12 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
                         || InternalPurpose.of(origin.again())
                                 .map(InternalPurpose::omitsErasedPersons)
                                 .orElse(true);
-        if (!applies || dag.contracts().stream().noneMatch(SubjectScope::possible)) {
+        // A contract may have lost its labels. Other runs need not wait for a cluster that has no
+        // digests.
+        boolean possible =
+                dag.contracts().stream().anyMatch(SubjectScope::possible)
+                        || Files.exists(home.resolve(DigestKey.DIRECTORY));
+        if (!applies || !possible) {
             return Optional.empty();
         }
         // A node deletes its copy before it fetches a replacement, so an absence is checked again.

@@ -27,7 +27,7 @@ record TraceScreen(Session session, LineageQueries.LineageGraph graph) {
             print(graph.downstream(), "flows into");
         }
         if (!graph.protection().isEmpty()) {
-            session.console().line(shown(graph.start()) + " has personal data");
+            session.console().line(shown(graph.start()) + " has this protection");
             Table table = new Table("BY", "STATE", "PROTECTION");
             graph.protection()
                     .forEach(it -> table.row(it.pipeline(), it.state().text(), it.text()));

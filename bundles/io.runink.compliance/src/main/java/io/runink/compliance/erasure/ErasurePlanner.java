@@ -218,7 +218,9 @@ public record ErasurePlanner(ServiceContext context) {
         if (!location.dataset().local()) {
             return "the external system's owner";
         }
-        return location.renewed() ? RemainingRows.next(by) : "the file's owner: no run rewrites it";
+        return location.renewed()
+                ? RemainingRows.next(by)
+                : "an approved erasure if it can edit the file, or its owner";
     }
 
     /**
@@ -274,7 +276,14 @@ public record ErasurePlanner(ServiceContext context) {
                         : location.lines().stream()
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(", ", "lines ", ""));
-        return "delete " + rows + " of " + shown(location.dataset());
+        // The approval deletes these rows from most outputs, and other rows then have their lines.
+        return "delete "
+                + rows
+                + " of "
+                + shown(location.dataset())
+                + (location.by() == null
+                        ? ""
+                        : ", but not after an approval, which changes the file");
     }
 
     /** A source with {@code since} treats an edited file as a new one. */

@@ -2,6 +2,7 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
+import io.runink.api.contract.Contract;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
@@ -49,7 +50,12 @@ public final class Suppressions {
     /** Starts the suppression for an approved erasure. Idempotent. */
     void add(Erasure erasure, SubjectKey person, VisiblePipelines all) {
         Set<String> held = new HashSet<>();
+        Set<String> compared = new HashSet<>();
         for (PipelineRun by : all.list()) {
+            for (Contract contract : by.declared()) {
+                person.columns(contract)
+                        .forEach(it -> compared.add(ErasedKeys.Scope.name(contract, it)));
+            }
             by.ends()
                     .filter(it -> !by.held(it).isEmpty())
                     .map(it -> by.dataset(context, it))
@@ -59,7 +65,7 @@ public final class Suppressions {
         ErasedKeys keys =
                 ErasedKeys.of(
                         erasure.id(),
-                        new ErasedKeys.Scope(person.scope(), held),
+                        new ErasedKeys.Scope(person.scope(), compared, held),
                         person.value(),
                         key(erasure.herd()));
         change(erasure.herd(), it -> it.with(keys));

@@ -79,7 +79,7 @@ public final class ProtectionReport {
                             .findFirst();
             if (disclosure.isPresent()) {
                 all.add(disclosed(disclosure.get()));
-            } else if (origin.personal() && origin.basis() != ColumnOrigin.Basis.ASSUMED) {
+            } else if (origin.personal() && (!assumed(origin) || exempted(origin))) {
                 all.add(undisclosed(sink, column, origin));
             }
         }
@@ -104,7 +104,7 @@ public final class ProtectionReport {
     }
 
     private ColumnProtection undisclosed(Node.Sink sink, String column, ColumnOrigin origin) {
-        if (origin.has(ColumnOrigin.Change.EXEMPTED) && origin.masks().isEmpty()) {
+        if (exempted(origin)) {
             String id =
                     labels.flow().upstream(sink).reversed().stream()
                             .map(labels.flow()::output)
@@ -115,7 +115,7 @@ public final class ProtectionReport {
             return result(
                     column,
                     origin,
-                    ProtectionState.REVEALED,
+                    assumed(origin) ? ProtectionState.POSSIBLE : ProtectionState.REVEALED,
                     "contract '" + id + "' declares that it has no personal data",
                     approval(id, ProtectionReport::exempts));
         }
@@ -142,6 +142,14 @@ public final class ProtectionReport {
                                 masks.field(name)
                                         .filter(it -> AppliedMask.required(it).isEmpty())
                                         .isPresent()));
+    }
+
+    private static boolean assumed(ColumnOrigin origin) {
+        return origin.basis() == ColumnOrigin.Basis.ASSUMED;
+    }
+
+    private static boolean exempted(ColumnOrigin origin) {
+        return origin.has(ColumnOrigin.Change.EXEMPTED) && origin.masks().isEmpty();
     }
 
     private static boolean exempts(Contract contract) {

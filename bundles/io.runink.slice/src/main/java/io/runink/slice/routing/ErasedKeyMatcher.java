@@ -115,7 +115,6 @@ final class ErasedKeyMatcher {
     }
 
     private boolean erased(byte[] bytes, int offset, int length) {
-        hasher.compute(bytes, offset, length);
-        return comparison.erased().contains(hasher.high(), hasher.low());
+        return comparison.erased().contains(hasher, bytes, offset, length);
     }
 }

@@ -1,5 +1,7 @@
 package io.runink.support.erasure;
 
+import io.runink.support.SipHash;
+
 /** An immutable set of 128-bit digests, with open addressing. */
 public final class DigestSet {
 
@@ -39,10 +41,27 @@ public final class DigestSet {
         return (int) (high >>> Integer.SIZE) & (filter.length - 1);
     }
 
-    public boolean contains(long high, long low) {
-        if ((filter[word(high)] & (1L << high)) == 0) {
-            return false;
-        }
+    /** Returns whether the set has the digest of a value. Its second half is rarely needed. */
+    public boolean contains(SipHash hasher, byte[] value, int offset, int length) {
+        long high = high(hasher, value, offset, length);
+        return mayContain(high) && contains(high, low(hasher, value, offset, length));
+    }
+
+    /** The first half is SipHash-1-3, which has fewer than half the rounds of the second. */
+    static long high(SipHash hasher, byte[] value, int offset, int length) {
+        return hasher.hash(value, offset, length);
+    }
+
+    static long low(SipHash hasher, byte[] value, int offset, int length) {
+        hasher.compute(value, offset, length);
+        return hasher.low();
+    }
+
+    boolean mayContain(long high) {
+        return (filter[word(high)] & (1L << high)) != 0;
+    }
+
+    boolean contains(long high, long low) {
         for (int slot = (int) low & (slots.length - 1);
                 slots[slot] != 0;
                 slot = (slot + 1) & (slots.length - 1)) {

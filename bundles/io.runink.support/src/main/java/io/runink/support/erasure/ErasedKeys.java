@@ -1,5 +1,7 @@
 package io.runink.support.erasure;
 
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.flow.SubjectScope;
 import io.runink.support.SipHash;
 import java.io.ByteArrayInputStream;
@@ -18,6 +20,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,10 +47,25 @@ public final class ErasedKeys {
     /**
      * Where a person's rows are suppressed.
      *
+     * @param compared the {@link #name}s of the columns that the erasure compared. They remain
+     *     keys, because removing a label needs no approval
      * @param held the URIs of the tables that were under legal hold. A pipeline that writes one
      *     does not know of a hold that only its readers declare
      */
-    public record Scope(SubjectScope columns, Set<String> held) {}
+    public record Scope(SubjectScope columns, Set<String> compared, Set<String> held) {
+
+        /** Identifies a column in all versions of its contract. */
+        public static String name(Contract contract, Field column) {
+            return contract.id() + "/" + column.name();
+        }
+
+        List<Field> keys(Contract contract) {
+            List<Field> labeled = columns.columns(contract);
+            return contract.fields().stream()
+                    .filter(it -> labeled.contains(it) || compared.contains(name(contract, it)))
+                    .toList();
+        }
+    }
 
     private final Map<Scope, long[]> byScope;
 
@@ -70,8 +88,9 @@ public final class ErasedKeys {
         LongStream.Builder entries = LongStream.builder();
         forms.forEach((text, bits) -> {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            hasher.compute(bytes, 0, bytes.length);
-            entries.add(hasher.high()).add(hasher.low()).add(id | bits);
+            entries.add(DigestSet.high(hasher, bytes, 0, bytes.length))
+                    .add(DigestSet.low(hasher, bytes, 0, bytes.length))
+                    .add(id | bits);
         });
         return new ErasedKeys(Map.of(scope, entries.build().toArray()));
     }
@@ -164,6 +183,7 @@ public final class ErasedKeys {
                 out.writeUTF(it.getKey().columns().column());
                 writeNames(out, it.getKey().columns().subjects());
                 writeNames(out, it.getKey().columns().caseless());
+                writeNames(out, new TreeSet<>(it.getKey().compared()));
                 writeNames(out, new TreeSet<>(it.getKey().held()));
                 writeLongs(out, it.getValue());
             }
@@ -193,7 +213,7 @@ public final class ErasedKeys {
         Map<Scope, long[]> byScope = new LinkedHashMap<>();
         for (int i = in.readInt(); i > 0; i--) {
             SubjectScope columns = new SubjectScope(in.readUTF(), readNames(in), readNames(in));
-            byScope.put(new Scope(columns, readNames(in)), readLongs(in));
+            byScope.put(new Scope(columns, readNames(in), readNames(in)), readLongs(in));
         }
         return new ErasedKeys(byScope);
     }

@@ -58,7 +58,7 @@ public final class Suppression {
                             DatasetName.of(uris.getOrDefault(sink.name(), ""))
                                     .filter(it -> scope.held().contains(it.uri()))
                                     .isPresent();
-            for (ErasedKeyCheck it : ErasedKeyCheck.of(labels, scope.columns(), held)) {
+            for (ErasedKeyCheck it : ErasedKeyCheck.of(labels, scope::keys, held)) {
                 int index = labels.flow().output(it.node()).fields().indexOf(it.column());
                 KeyForm.of(it.column().type(), scope.columns().ignoresCase(it.column().name()))
                         .map(form -> new Column(it.node().name(), index, form, it.suppresses()))

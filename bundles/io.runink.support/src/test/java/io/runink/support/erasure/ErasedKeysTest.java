@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.flow.SubjectScope;
-import io.runink.support.SipHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,10 +19,11 @@ final class ErasedKeysTest {
 
     private static final DigestKey KEY = new DigestKey(1, 2);
     private static final ErasedKeys.Scope ALL =
-            new ErasedKeys.Scope(new SubjectScope("", Set.of(), Set.of()), Set.of());
+            new ErasedKeys.Scope(new SubjectScope("", Set.of(), Set.of()), Set.of(), Set.of());
     private static final ErasedKeys.Scope MAIL =
             new ErasedKeys.Scope(
                     new SubjectScope("email", Set.of("staff"), Set.of("email")),
+                    Set.of("staff/email"),
                     Set.of("postgres://db/held"));
     private static final String FIRST = "0000000000a1";
     private static final String SECOND = "ffffffffffff";
@@ -37,10 +37,9 @@ final class ErasedKeysTest {
     private static boolean has(
             ErasedKeys keys, ErasedKeys.Scope scope, KeyForm form, String value) {
         byte[] bytes = form.canonical(value).orElseThrow().getBytes(StandardCharsets.UTF_8);
-        SipHash hasher = KEY.hasher();
-        hasher.compute(bytes, 0, bytes.length);
+
         return new DigestSet(keys.digests(List.of(scope), form))
-                .contains(hasher.high(), hasher.low());
+                .contains(KEY.hasher(), bytes, 0, bytes.length);
     }
 
     @Test
@@ -86,7 +85,8 @@ final class ErasedKeysTest {
             int right = set.contains(random.nextLong(), random.nextLong()) ? -1 : 0;
             for (int i = 0; i < digests.length; i += 2) {
                 right +=
-                        set.contains(digests[i], digests[i + 1])
+                        set.mayContain(digests[i])
+                                        && set.contains(digests[i], digests[i + 1])
                                         && !set.contains(digests[i], ~digests[i + 1])
                                 ? 1
                                 : 0;
