@@ -188,11 +188,7 @@ final class GeneratedScenario {
     private void flatten() {
         String from = any();
         String list = copy(from);
-        List<String> others = all().stream().filter(it -> !it.equals(list)).toList();
-        step(
-                "sql",
-                "\"SELECT %s, [%s] AS %s FROM input\""
-                        .formatted(String.join(", ", others), from, list));
+        step("derive", list + "=\"[" + from + "]\"");
         step("flatten", "\"" + list + "\", keep-empty=true");
     }
 

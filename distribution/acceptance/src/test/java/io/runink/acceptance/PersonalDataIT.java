@@ -173,6 +173,24 @@ final class PersonalDataIT {
                 .doesNotContain("555-0100");
     }
 
+    @Test
+    void aSubjectKeyThatAFunctionReturnsCannotNameDirectories() throws IOException {
+        herd.runi()
+                .write(
+                        "parts.dsl",
+                        """
+                        @contract("Rows.java")
+                        Scenario: Parts
+                        @source("csv://people.csv", contract="Person")
+                        @step("Fill")
+                        @step("mask")
+                        @sink("parquet://parts/", mode="append", partition="id")
+                        """);
+
+        assertThat(herd.run("run", "--scenario", "parts.dsl").exits(3).err())
+                .contains("RNK-COMPILE-091");
+    }
+
     private List<String> protection(String column) {
         return herd.runi()
                 .run("lineage", column, "--json")

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The purpose for which a service starts a run of its own. It is stored in a reserved entry of the
+ * The purpose for which a service starts an internal run. It is stored in a reserved entry of the
  * run's {@code again}, which no caller can set, and which older nodes retain and ignore.
  */
 public enum InternalPurpose {

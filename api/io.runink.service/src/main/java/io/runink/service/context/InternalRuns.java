@@ -77,7 +77,8 @@ public final class InternalRuns {
     }
 
     /**
-     * Runs a pipeline until it ends or is held. A held run is discarded, since nobody reviews it.
+     * Runs a pipeline until it ends or is held. A held run is discarded, because no user reviews
+     * it.
      *
      * @param wait how long the run may wait for capacity; null for no limit
      */

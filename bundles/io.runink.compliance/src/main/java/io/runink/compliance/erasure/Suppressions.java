@@ -204,7 +204,7 @@ public final class Suppressions {
         Erasure.Lift lift = erasure.lift();
         if (lift == null) {
             throw ComplianceError.NO_LIFT.exception(
-                    "nobody has requested to lift the suppression of erasure '"
+                    "no user has requested to lift the suppression of erasure '"
                             + erasure.id()
                             + "'",
                     "request it with 'runi compliance lift " + erasure.id() + "'");

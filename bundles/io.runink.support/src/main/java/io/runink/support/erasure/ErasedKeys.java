@@ -45,7 +45,7 @@ public final class ErasedKeys {
     private static final int ID_DIGITS = 12;
 
     /**
-     * Where a person's rows are suppressed.
+     * The columns and datasets to which a person's digests apply.
      *
      * @param compared the {@link #name}s of the columns that the erasure compared. They remain
      *     keys, because removing a label needs no approval
