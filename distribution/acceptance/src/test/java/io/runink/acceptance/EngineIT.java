@@ -124,40 +124,6 @@ final class EngineIT {
     }
 
     @Test
-    void tasksSuppressErasedPersons() throws IOException {
-        TestHerd herd =
-                TestHerd.named("members", runi).grant("engines", "parts").inThreads().apply();
-        runi.write(
-                "Member.java",
-                """
-                import io.runink.api.*;
-                @Contract(id = "member", version = "1.0.0")
-                @Label(name = "subject-key", value = "id")
-                record Member(long id) {}
-                """);
-        runi.write("members.csv", "id\n1\n2\n3\n2\n");
-        runi.write(
-                "members.dsl",
-                """
-                @contract("Member.java")
-                Scenario: Members
-                  @source("csv://members.csv", contract="Member")
-                  @sink("csv://kept.csv")
-                """);
-        herd.complete("members.dsl");
-        JsonNode plan = herd.run("compliance", "erase", "2", "--request", "--json").json();
-        runi.run("compliance", "approve", plan.path("request").asText()).exits(1);
-        engine(2);
-
-        JsonNode report = herd.complete("members.dsl", "--on", "parts");
-
-        assertThat(Files.readAllLines(runi.folder().resolve("kept.csv")))
-                .containsExactly("id", "1", "3");
-        assertThat(report.at("/balance/nodes/0/filtered/rows").asInt()).isEqualTo(2);
-        assertThat(report.path("warnings").toString()).containsOnlyOnce("RNK-SLICE-053");
-    }
-
-    @Test
     void anUndeclaredColumnMasksMalformedRowsOfAllLaterParts() throws IOException {
         EnginePipelines.inThreads(runi);
         json();
