@@ -46,7 +46,7 @@ function AllData() {
         <Section title="Processing activities" aside={<Evidence of={records.data} name="records" />}>
           <Read answer={records}>{({ activities }) => activities.length === 0 ? <None>No pipeline that has run reads personal data.</None> : (
             <Table head={<tr><th>Pipeline</th><th class="grow">Purpose</th><th class="wide">Lawful basis</th><th class="wide">Retention</th><th>Data</th><th>Missing fields</th></tr>}>
-              {activities.map((it) => <tr key={it.herd + it.pipeline}><td>{plain(it.pipeline)}</td><td>{plain(it.purpose.join(", "))}</td><td class="wide">{plain(it.lawfulBasis.join(", "))}</td><td class="wide">{plain(it.retention.join(", "))}</td><td class="code">{plain(it.data.join(", "))}</td><td class={it.missing.length > 0 ? "is-wrong" : "zero"}>{it.missing.join(", ") || "–"}</td></tr>)}
+              {activities.map((it) => <tr key={it.herd + it.pipeline}><td>{plain(it.pipeline)}</td><td>{plain(it.purpose.join(", "))}</td><td class="wide">{plain(it.lawfulBasis.join(", "))}</td><td class="wide">{plain(it.retention.join(", "))}</td><td class="code">{plain(it.data.join(", "))}</td><td class={it.missing.length > 0 ? "is-wrong" : "zero"}>{it.missing.join(", ").replace("lawfulBasis", "lawful-basis") || "–"}</td></tr>)}
             </Table>
           )}</Read>
         </Section>
@@ -71,9 +71,10 @@ function AllData() {
       )}
       <div class="block">
         <Section title="Retention" aside={<Evidence of={retention.data} name="retention" />}>
-          <Read answer={retention}>{({ datasets }) => datasets.length === 0 ? <None>No contract specifies a retention period.</None> : (
+          <Read answer={retention}>{({ datasets, unlimited }) => datasets.length + unlimited.length === 0 ? <None>No contract specifies a retention period.</None> : (
             <Table head={<tr><th class="grow">Dataset</th><th>Retention</th><th>Until</th><th>State</th></tr>}>
               {datasets.map((it) => <tr key={it.dataset}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td>{plain(it.retention)}</td><td>{it.until?.slice(0, 10) ?? "–"}</td><td class={it.state === "expired" ? "is-wrong" : ""}>{it.state}</td></tr>)}
+              {unlimited.map((it) => <tr key={it}><td class="name">{file(it)}<Place of={it} /></td><td>none</td><td>–</td><td class="is-waits">unlimited</td></tr>)}
             </Table>
           )}</Read>
         </Section>

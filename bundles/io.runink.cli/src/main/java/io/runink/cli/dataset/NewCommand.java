@@ -195,6 +195,7 @@ public final class NewCommand implements Callable<Integer> {
                     AnnotationTerms.of(names)
                                     .translate("  Marked as personal, confirm or remove @Pii: ")
                             + String.join(", ", files.personal()));
+            console.line("  To find and erase persons, give the contract the label 'subject-key'.");
         }
         files.doubts().forEach(it -> console.line("  " + it));
     }
