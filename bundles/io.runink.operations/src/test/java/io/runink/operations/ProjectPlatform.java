@@ -98,6 +98,11 @@ final class ProjectPlatform implements PlanService, Deployments {
         return admitted();
     }
 
+    @Override
+    public DagRegistry.AdmittedDag admitEnvironment(Caller caller, NextEnvironment request) {
+        return admitted();
+    }
+
     private DagRegistry.AdmittedDag admitted() {
         if (!approved) {
             throw ServiceError.APPROVAL_MISSING.exception("a mask is weaker", "approve it");

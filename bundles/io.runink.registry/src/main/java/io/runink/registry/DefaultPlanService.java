@@ -1,10 +1,12 @@
 package io.runink.registry;
 
 import io.runink.api.access.Action;
+import io.runink.api.error.Problem;
 import io.runink.registry.plan.ProjectCompilation;
 import io.runink.registry.plan.ProjectPlanner;
 import io.runink.registry.plan.ProjectRecorder;
 import io.runink.registry.plan.ProjectState;
+import io.runink.registry.plan.RedirectedDeployments;
 import io.runink.registry.plan.RollbackAdmission;
 import io.runink.service.Caller;
 import io.runink.service.Services;
@@ -14,6 +16,7 @@ import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectPlan;
 import io.runink.service.registry.DagRegistry;
+import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -73,5 +76,14 @@ public final class DefaultPlanService implements PlanService {
     public DagRegistry.AdmittedDag readmit(Caller caller, Readmission request) {
         return new DagRegistry.AdmittedDag(
                 new RollbackAdmission(context(caller, request.herd().name()), request).admit());
+    }
+
+    @Override
+    public DagRegistry.AdmittedDag admitEnvironment(Caller caller, NextEnvironment request) {
+        ServiceContext context = context(caller, request.herd().name());
+        List<Problem> warnings =
+                new RedirectedDeployments(context, request.herd(), request.replaced()).admit();
+        caller.listener().warn(warnings);
+        return new DagRegistry.AdmittedDag(warnings);
     }
 }

@@ -34,6 +34,10 @@ final class DatasetLabelsIT {
                 @Contract(id = "cells", version = "1.0.0")
                 record Cells(String a, String b, String c) {}
 
+                @Contract(id = "swapped", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                record Swapped(@Name(source = "doctor") String first, String id, @Pii @Mask(Masking.REDACT) String email) {}
+
                 @Contract(id = "plain", version = "1.0.0")
                 record Plain(@Name(source = "email") String text) {}
             }
@@ -121,6 +125,115 @@ final class DatasetLabelsIT {
 
         assertThat(run("cells", source)).contains(NEEDS_APPROVAL);
         assertThat(gaps("42")).contains("cells.csv");
+    }
+
+    @Test
+    void aReaderByPositionCannotHideValuesByExchangingNames() throws IOException {
+        herd.strict().apply();
+        run("masked", masked("data/patients.csv"));
+
+        String swapped =
+                masked("data/patients.csv").replace("\"Patient\"", "\"Swapped\", header-line=0");
+
+        assertThat(run("swapped", swapped)).contains(NEEDS_APPROVAL);
+        assertThat(gaps("42")).contains("swapped.csv");
+    }
+
+    @Test
+    void theLatestVersionOfAContractDeterminesThePositionOfALabel() throws IOException {
+        herd.strict().apply();
+        herd.runi().write("bare.csv", "42,ada@example.com\n");
+        String marking = masked("bare.csv").replace("\"Patient\"", "\"Patient\", header-line=0");
+        String columns = "String id, @Pii @Mask(Masking.REDACT) String email";
+        String contracts = CONTRACTS.replace("String a, String b, String c", columns);
+        herd.runi().write("Rows.java", contracts);
+        run("masked", marking);
+
+        herd.runi().write("bare.csv", "ada@example.com,42\n");
+        herd.runi()
+                .write(
+                        "Rows.java",
+                        contracts
+                                .replaceFirst("1.0.0", "2.0.0")
+                                .replace(
+                                        "Patient(" + columns,
+                                        "Patient(@Pii @Mask(Masking.REDACT) String email, String id"));
+
+        assertThat(run("masked", marking)).contains(NEEDS_APPROVAL);
+        assertThat(run("moved", marking)).doesNotContain(NEEDS_APPROVAL);
+        assertThat(run("stale", marking.replace("Patient", "Cells"))).contains(NEEDS_APPROVAL);
+    }
+
+    @Test
+    void labelsAndExemptionsFollowTheTableThatAParameterSelects() throws Exception {
+        String script =
+                "import sqlite3\nfor name in 'abc': sqlite3.connect('crm.db').execute(f'CREATE TABLE {name} (id text, email text)')";
+        assertThat(
+                        new ProcessBuilder("python3", "-c", script)
+                                .directory(folder.toFile())
+                                .start()
+                                .waitFor())
+                .isZero();
+        String source =
+                "@parameter(\"part\")\n@source(\"sqlite://crm.db\", table=\"{part}\", contract=\"Plain\")\n";
+        String marking = source.replace("Plain", "Patient") + "@step(\"mask\")\n";
+        run("masked", marking, "--set", "part=a");
+        run("masked", marking, "--set", "part=b");
+
+        assertThat(run("copy", source, "--set", "part=c")).doesNotContain(NEEDS_APPROVAL);
+        assertThat(run("copy", source, "--set", "part=a")).contains(NEEDS_APPROVAL);
+        assertThat(run("copy", source, "--set", "part=b")).contains(NEEDS_APPROVAL);
+    }
+
+    @Test
+    void aReaderThatOmitsTheKeyIsWarnedOfErasedPersons() throws IOException {
+        herd.runi().write("tickets.csv", ROWS);
+        run("masked", masked("data/patients.csv"));
+        String request =
+                herd.run("compliance", "erase", "42", "--request", "--json")
+                        .json()
+                        .path("request")
+                        .asText();
+        herd.runi().run("compliance", "approve", request);
+
+        assertThat(run("copy", plain("data/*.csv")))
+                .contains("RNK-AGENT-055", "the key 'id' of 'patient@1.0.0'");
+        assertThat(run("other", plain("tickets.csv"))).doesNotContain("RNK-AGENT-055");
+        assertThat(run("masked", masked("data/patients.csv"))).doesNotContain("RNK-AGENT-055");
+    }
+
+    @Test
+    void anEnvironmentThatRedirectsADeploymentAdmitsItAgain() throws IOException {
+        run("masked", masked("data/patients.csv"));
+        herd.runi().write("data/relatives.csv", ROWS);
+        run("relatives", masked("data/relatives.csv"));
+        herd.runi().write("data/shops.csv", ROWS);
+        String tags = "@parameter(\"file\")\n" + plain("data/{file}.csv");
+        selectFile("shops");
+        herd.run("compile", "--scenario", write("export", tags), "--out", "export.jar").exits(0);
+        herd.runi()
+                .run("deploy", "--dag", "export.jar", "--name", "export", "--on-hook", "export")
+                .exits(0);
+        herd.runi()
+                .write(
+                        "features/shops.dsl",
+                        "@contract(\"Rows.java\")\nScenario: shops\n"
+                                + plain("data/shops.csv")
+                                + "@sink(\"csv://shops.csv\")\n");
+
+        selectFile("patients");
+        assertThat(herd.runi().run("plan").toString()).contains(NEEDS_APPROVAL, "'export'");
+        assertThat(run("shops", plain("data/shops.csv"))).contains(NEEDS_APPROVAL, "'export'");
+        selectFile("relatives");
+        assertThat(herd.runi().run("apply").exits(0).err()).contains(NEEDS_APPROVAL);
+    }
+
+    private void selectFile(String name) throws IOException {
+        herd.runi()
+                .write(
+                        "environments/dev.toml",
+                        "herd = \"%s\"\n[parameters]\nfile = \"%s\"\n"
+                                .formatted(herd.name(), name));
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -184,6 +186,50 @@ final class SuppressionIT {
         scenario("link2", ids);
         herd.complete("link2.dsl");
         assertThat(herd.complete("link2.dsl").at("/rows/written").asInt()).isOne();
+    }
+
+    @Test
+    void theHoldOfAReaderKeepsTheRowsOfATableThatAnEarlierRunWrote() throws Exception {
+        PostgresServer database = PostgresServer.shared();
+        start(TestHerd.in(folder).grant("hosts", URI.create(database.address("")).getAuthority()));
+        herd.secret("database", PostgresServer.PASSWORD);
+        String table = "\"" + database.address("dues_{year}") + "\", " + ExternalSinks.POSTGRES;
+        scenario(
+                "dues",
+                "@parameter(\"year\")\n"
+                        + MEMBERS
+                        + "@step(\"select\", [\"id\"])\n"
+                        + "@sink(%s, schema=\"create\", mode=\"replace\", name=\"table\")\n"
+                                .formatted(table));
+        scenario(
+                "audit",
+                "@source(%s, contract=\"Invoice\")\n".formatted(table.replace("{year}", "1")));
+        herd.complete("dues.dsl", "--set", "year=1");
+        herd.complete("dues.dsl", "--set", "year=2");
+        herd.complete("audit.dsl");
+        erase("42");
+
+        herd.complete("dues.dsl", "--set", "year=1");
+        herd.complete("dues.dsl", "--set", "year=2");
+
+        assertThat(database.query("SELECT id::text FROM dues_1"))
+                .containsExactlyInAnyOrder("42", "7");
+        assertThat(database.query("SELECT id::text FROM dues_2")).containsExactly("7");
+    }
+
+    @Test
+    void theHoldOfAReaderKeepsTheRowsOfAFileThatAnEarlierRunWrote() throws IOException {
+        start(TestHerd.in(folder));
+        scenario("ids", MEMBERS + "@step(\"select\", [\"id\"])\n");
+        scenario("audit", "@source(\"csv://first.csv\", contract=\"Invoice\")\n");
+        herd.complete("ids.dsl", "--output", "sink=csv://first.csv");
+        herd.complete("ids.dsl");
+        herd.complete("audit.dsl");
+        erase("42");
+
+        herd.complete("ids.dsl", "--output", "sink=csv://first.csv");
+
+        assertThat(lines("first.csv")).containsExactly("id", "42", "7");
     }
 
     @Test

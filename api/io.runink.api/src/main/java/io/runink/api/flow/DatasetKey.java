@@ -19,7 +19,24 @@ import java.util.Optional;
  * @param catalog see {@link DatasetOverlap#catalog}
  */
 public record DatasetKey(
-        String uri, String part, String column, String subjects, String contract, String catalog) {
+        String uri,
+        String part,
+        String column,
+        String subjects,
+        String contract,
+        String catalog,
+        ColumnLayout layout) {
+
+    /** Creates a key with the default layout. */
+    public DatasetKey(
+            String uri,
+            String part,
+            String column,
+            String subjects,
+            String contract,
+            String catalog) {
+        this(uri, part, column, subjects, contract, catalog, ColumnLayout.DEFAULT);
+    }
 
     /**
      * Returns the keys that a pipeline reads, or writes unmasked to external systems. Rows in local
@@ -66,13 +83,18 @@ public record DatasetKey(
                 DatasetLabel.column(column),
                 String.join(", ", SubjectScope.subjects(declaring)),
                 declaring.id() + "@" + declaring.version(),
-                DatasetOverlap.catalog(node, uri));
+                DatasetOverlap.catalog(node, uri),
+                ColumnLayout.of(node, declaring, column));
     }
 
     /**
      * Returns whether a source with an absolute URI certainly reads only rows that have this key.
      */
-    public boolean covers(Node source, String its) {
+    public boolean covers(Node source, Contract reader, String its) {
+        return layout.identifies(column, source, reader) && contains(source, its);
+    }
+
+    private boolean contains(Node source, String its) {
         return part.equalsIgnoreCase(DatasetLabel.part(source))
                 && catalog.equals(DatasetOverlap.catalog(source, its))
                 && DatasetOverlap.contains(uri, its);
@@ -80,7 +102,7 @@ public record DatasetKey(
 
     /** Returns whether a source with an absolute URI may read some rows that have this key. */
     public boolean reaches(Node source, String its) {
-        return covers(source, its)
+        return contains(source, its)
                 || (DatasetLabel.readsPart(source, part) && DatasetOverlap.shareRows(uri, its));
     }
 }

@@ -13,6 +13,7 @@ import io.runink.api.lineage.DatasetOverlap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +27,8 @@ import java.util.Optional;
  * @param contract the ID of the contract that declares the protection
  * @param field the column of that contract
  */
-public record DatasetLabel(String uri, String part, String column, String contract, Field field) {
+public record DatasetLabel(
+        String uri, String part, String column, String contract, Field field, ColumnLayout layout) {
 
     /** The options that select one of several datasets at the same URI. */
     private static final List<String> PARTS = List.of("sheet", "table", "rows", "stream");
@@ -54,7 +56,8 @@ public record DatasetLabel(String uri, String part, String column, String contra
                                         part(node),
                                         fold(name),
                                         labels.contract(it).id(),
-                                        it.field()))
+                                        it.field(),
+                                        ColumnLayout.of(node, labels.flow().output(node), column)))
                         .distinct()
                         .forEach(all::add);
             }
@@ -72,13 +75,6 @@ public record DatasetLabel(String uri, String part, String column, String contra
             case Node.Sink _ -> stored;
             case Node.Step _, Node.Dlq _ -> false;
         };
-    }
-
-    /** Returns whether a source ignores the names of columns, so that any can get any value. */
-    public static boolean readsByPosition(Node source) {
-        return source instanceof Node.Source it
-                && it.options().getOrDefault("header-line", List.of()).stream()
-                        .anyMatch(line -> line.matches("[+-]?0+"));
     }
 
     /** Returns the columns of a source's contract, by the {@link #column} that each can read. */
@@ -99,8 +95,15 @@ public record DatasetLabel(String uri, String part, String column, String contra
     }
 
     /** Returns whether a source may read a {@link #part} of its file. */
-    static boolean readsPart(Node source, String part) {
-        return part.isEmpty() || part(source).isEmpty() || part.equalsIgnoreCase(part(source));
+    public static boolean readsPart(Node source, String part) {
+        String one = part.toLowerCase(Locale.ROOT);
+        String other = part(source).toLowerCase(Locale.ROOT);
+        return mayInclude(one, other) || mayInclude(other, one);
+    }
+
+    /** A JSON path includes the paths below it. */
+    private static boolean mayInclude(String whole, String part) {
+        return whole.isEmpty() || whole.equals(".") || (part + ".").startsWith(whole + ".");
     }
 
     /** Returns the {@link #column} that a source reads into a column of its contract. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,9 +53,32 @@ public final class DatasetOverlap {
 
     /** Returns whether two URIs may be one table or object, or have a file in common now. */
     public static boolean shareRows(String one, String other) {
+        boolean files = local(one).isPresent() && local(other).isPresent();
         return one.equals(other)
-                || !Collections.disjoint(files(one), files(other))
-                || (sameServer(one, other) && exists(one, other));
+                || (files ? !Collections.disjoint(files(one), files(other)) : exists(one, other));
+    }
+
+    /**
+     * Returns a test like {@link #exists} for comparing one URI with many. It lists none of the
+     * others, so it does not follow their links.
+     */
+    public static Predicate<String> byName(String uri) {
+        Path path = local(uri).orElse(null);
+        if (path == null) {
+            return it -> exists(uri, it);
+        }
+        Set<Path> names = new HashSet<>(files(path));
+        DatasetFiles.of(path).forEach(names::remove);
+        names.add(path);
+        return other ->
+                local(other)
+                        .filter(it -> names.stream().anyMatch(own -> intersect(own, it)))
+                        .isPresent();
+    }
+
+    /** Returns a text that is equal for the certain spellings of a table. */
+    public static String identity(String uri) {
+        return RemoteUri.parse(uri).map(it -> it.endpoint() + "/" + exact(it)).orElse(uri);
     }
 
     /**
@@ -74,6 +98,9 @@ public final class DatasetOverlap {
             // Question marks stand for the digits of a partition.
             return all.equals(some)
                     || ((object || whole.contains("?")) && DatasetFiles.means(all, some));
+        }
+        if (local(whole).isEmpty()) {
+            return whole.equals(part);
         }
         Set<Path> files = files(part);
         if (files.isEmpty()) {
@@ -150,9 +177,12 @@ public final class DatasetOverlap {
             return false;
         }
         String table = (remote ? dataset : part).replaceFirst("^.*[/.]", "").replace("\"", "");
-        Pattern name = Pattern.compile("(?iu)(?<!\\w)" + Pattern.quote(table) + "(?!\\w)");
-        boolean any = table.isEmpty() || table.contains("*") || table.contains("?");
-        return any || name.matcher(String.join(" ", query)).find();
+        // Wildcards stand for a partition or a parameter, which a query may have as a placeholder.
+        String name =
+                Stream.of(table.split("[?*]([-_T]?[?*])*", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("[-\\w{}]*", "(?iu)(?<!\\w)", "(?!\\w)"));
+        return table.isEmpty() || Pattern.compile(name).matcher(String.join(" ", query)).find();
     }
 
     private static boolean sameServer(String one, String other) {

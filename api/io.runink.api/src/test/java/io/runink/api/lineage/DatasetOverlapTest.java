@@ -86,4 +86,20 @@ final class DatasetOverlapTest {
         }
         return all;
     }
+
+    @ParameterizedTest
+    @CsvSource({"events_{day}, true", "events_2026-01-02, true", "products, false"})
+    void aQueryReadsAPartitionedTableOnlyIfItNamesIt(String table, boolean reads) {
+        String uri = "postgres://db:5432/shop";
+        Node.Source source =
+                new Node.Source(
+                        "source",
+                        uri,
+                        "Row",
+                        true,
+                        new TreeMap<>(Map.of("query", List.of("SELECT * FROM " + table))));
+
+        assertThat(DatasetOverlap.queries(source, uri, uri + "/events_????-??-??", ""))
+                .isEqualTo(reads);
+    }
 }

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.SubjectScope;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives the subject keys of datasets to the contracts that read them and declare none. Otherwise a
@@ -63,7 +65,9 @@ public final class InheritedKeys {
 
     private Dag relabel(Dag dag, Function<Node, String> uri, boolean asKeys) {
         List<Contract> contracts =
-                dag.contracts().stream().map(it -> inherit(it, dag, uri, asKeys)).toList();
+                dag.contracts().stream()
+                        .map(it -> inherit(markRenamed(it, dag, uri, asKeys), dag, uri, asKeys))
+                        .toList();
         return contracts.equals(dag.contracts())
                 ? dag
                 : new Dag(
@@ -89,14 +93,8 @@ public final class InheritedKeys {
     private Contract inherit(
             Contract contract, Dag dag, Function<Node, String> uri, boolean asKeys) {
         Map<String, List<Field>> readers = DatasetLabel.readers(contract);
-        if (asKeys
-                && dag.nodes(Node.Source.class).anyMatch(it -> mayRenameKey(it, contract, uri))) {
-            SortedMap<String, String> uncertain = new TreeMap<>(contract.labels());
-            uncertain.put(SubjectScope.UNCERTAIN, "true");
-            return labeled(contract, uncertain);
-        }
-        readers.keySet().removeIf(it -> !current.containsKey(it) && !former.containsKey(it));
         List<Field> declared = SubjectScope.declared(contract);
+        readers.keySet().removeIf(it -> !current.containsKey(it) && !former.containsKey(it));
         readers.values().removeIf(it -> !Collections.disjoint(it, declared));
         if (readers.isEmpty()) {
             return contract;
@@ -110,7 +108,8 @@ public final class InheritedKeys {
                         .toList()) {
             String its = uri.apply(source);
             boolean identified = DatasetLabel.identified(source, its);
-            certain.add(read(current, readers, it -> identified && it.covers(source, its)));
+            certain.add(
+                    read(current, readers, it -> identified && it.covers(source, contract, its)));
             possible.addAll(read(current, readers, it -> identified && it.reaches(source, its)));
             earlier.addAll(read(former, readers, it -> identified && it.reaches(source, its)));
         }
@@ -141,19 +140,45 @@ public final class InheritedKeys {
         return labeled(contract, labels);
     }
 
-    /** Returns whether a contract without a key reads one by position, under another name. */
-    private boolean mayRenameKey(
-            Node.Source source, Contract contract, Function<Node, String> uri) {
-        if (!source.contract().equals(contract.name())
-                || !DatasetLabel.readsByPosition(source)
-                || !SubjectScope.declared(contract).isEmpty()) {
-            return false;
+    /** Labels a contract whose sources may read the key of their dataset under another name. */
+    private Contract markRenamed(
+            Contract contract, Dag dag, Function<Node, String> uri, boolean asKeys) {
+        List<Field> declared = SubjectScope.declared(contract);
+        List<Field> renamed =
+                dag.nodes(Node.Source.class)
+                        .filter(it -> it.contract().equals(contract.name()))
+                        .flatMap(it -> renamedKeys(it, contract, uri))
+                        .filter(it -> !declared.contains(it))
+                        .toList();
+        if (renamed.isEmpty()) {
+            return contract;
         }
-        Set<String> named = DatasetLabel.readers(contract).keySet();
+        SortedMap<String, String> labels = new TreeMap<>(contract.labels());
+        if (asKeys && declared.isEmpty()) {
+            labels.put(SubjectScope.UNCERTAIN, "true");
+        } else {
+            renamed.forEach(it -> labels.put(SubjectScope.UNDECLARED + it.name(), ""));
+        }
+        return labeled(contract, labels);
+    }
+
+    private Stream<Field> renamedKeys(Node source, Contract contract, Function<Node, String> uri) {
+        boolean positional = ColumnLayout.readsByPosition(source);
+        boolean described =
+                !SubjectScope.declared(contract).isEmpty()
+                        || "none".equals(contract.labels().get("personal-data"));
+        if (current.isEmpty() || (described && !positional)) {
+            return Stream.empty();
+        }
+        // If a header has the name of a key, the other options have not moved that column.
+        Set<String> named = positional ? Set.of() : DatasetLabel.readers(contract).keySet();
+        Function<DatasetKey, List<Field>> renamed =
+                it -> it.layout().renamed(it.column(), source, contract);
         return current.values().stream()
                 .flatMap(List::stream)
-                .anyMatch(it ->
-                        !named.contains(it.column()) && it.reaches(source, uri.apply(source)));
+                .filter(it -> !named.contains(it.column()) && !renamed.apply(it).isEmpty())
+                .filter(it -> it.reaches(source, uri.apply(source)))
+                .flatMap(it -> renamed.apply(it).stream());
     }
 
     private static Contract labeled(Contract contract, SortedMap<String, String> labels) {

@@ -5,13 +5,14 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnFlow;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Applies the labels of datasets to the sources that read them. */
@@ -69,24 +70,36 @@ public final class InheritedLabels {
         return columns;
     }
 
-    /**
-     * Returns the labels of the values that a query or a read by position may put into any column.
-     */
+    /** Returns the labels of the values that a query or another layout may put into any column. */
     private Stream<DatasetLabel> reachable(Node.Source source) {
         String uri = datasets.pattern(source);
-        if (DatasetLabel.readsByPosition(source)) {
-            Contract contract = flow.output(source);
-            Set<String> named = DatasetLabel.readers(contract).keySet();
-            return known.stream()
-                    .filter(it ->
-                            !named.contains(it.column())
-                                    && it.binds(source, contract)
-                                    && overlaps(uri, it));
+        if (DatasetLabel.identified(source, uri)) {
+            return known.stream().filter(it -> mayRename(source, it) && overlaps(uri, it));
         }
         return known.stream()
                 .filter(it ->
                         DatasetOverlap.queries(source, uri, it.uri(), it.part())
                                 && !ofOwnOutput(it));
+    }
+
+    private boolean mayRename(Node.Source source, DatasetLabel label) {
+        Contract reader = flow.output(source);
+        Predicate<DatasetLabel> preserved =
+                it -> it.layout().renamed(it.column(), source, reader).isEmpty();
+        if (label.contract().equals(reader.id())) {
+            // Versions are compared by name, which misses columns that exchange their positions.
+            return ColumnLayout.readsByPosition(source)
+                    && reader.field(label.field().name()).isPresent()
+                    && !preserved.test(label);
+        }
+        // Labels outlive a change of the file's header, so any recorded one is accepted.
+        return label.binds(source, reader)
+                && !preserved.test(label)
+                && known.stream()
+                        .filter(it -> it.contract().equals(label.contract()))
+                        .filter(it ->
+                                it.uri().equals(label.uri()) && it.column().equals(label.column()))
+                        .noneMatch(preserved);
     }
 
     /** The labels that the pipeline gives its outputs come from its queries, not the reverse. */

@@ -30,6 +30,7 @@ public enum AgentError implements ErrorCode {
     VALUES_DIFFER("RNK-AGENT-052", ErrorType.EXTERNAL, ExitStatus.DONE),
     LAYOUT_UNKNOWN("RNK-AGENT-053", ErrorType.EXTERNAL, ExitStatus.DONE),
     ERASED_KEYS("RNK-AGENT-054", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
+    KEY_UNREAD("RNK-AGENT-055", ErrorType.USER, ExitStatus.DONE),
     WOULD_EMPTY("RNK-AGENT-050", ErrorType.USER, ExitStatus.FINDINGS),
     /** A warning: a sink deletes nothing, because the run does not read the complete dataset. */
     NOTHING_DELETED("RNK-AGENT-040", ErrorType.USER, ExitStatus.FINDINGS),

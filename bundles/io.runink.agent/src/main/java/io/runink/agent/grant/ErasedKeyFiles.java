@@ -2,6 +2,7 @@ package io.runink.agent.grant;
 
 import io.runink.agent.error.AgentError;
 import io.runink.api.dag.Dag;
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.SubjectScope;
@@ -16,6 +17,7 @@ import io.runink.support.erasure.Suppression;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -59,6 +61,21 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
                         replica.active()
                                 ? read(run.herd(), dag, uris, internal)
                                 : Optional.empty());
+    }
+
+    /** Returns a warning for each source that may load erased persons unnoticed. */
+    public static List<Problem> warnings(Suppression suppression) {
+        return suppression.unread().entrySet().stream()
+                .map(it ->
+                        AgentError.KEY_UNREAD.problem(
+                                "'%s' may load erased persons: it omits the key '%s' of '%s'"
+                                        .formatted(
+                                                it.getKey(),
+                                                it.getValue().column(),
+                                                it.getValue().contract()),
+                                "add that column to the contract as its 'subject-key', and"
+                                        + " remove it with a 'select' step"))
+                .toList();
     }
 
     private Optional<Suppression> read(

@@ -4,6 +4,7 @@ import io.runink.agent.bookmark.SourceBookmarks;
 import io.runink.agent.command.RunningCommand;
 import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.error.AgentError;
+import io.runink.agent.grant.ErasedKeyFiles;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.grant.ModifiedFileFilter;
 import io.runink.agent.log.RunOutput;
@@ -85,6 +86,7 @@ final class RunProcesses {
     private final SinkCoverage coverage;
     private final SliceDemand demand;
     private final Map<String, SliceRequest> requests = new HashMap<>();
+    private List<Problem> unreadKeys = List.of();
 
     RunProcesses(
             Assignment assignment,
@@ -132,15 +134,17 @@ final class RunProcesses {
                         newFiles,
                         wires);
         erased.ifPresent(it -> wires.slices().forEach(slice -> grants.suppress(slice, it)));
+        unreadKeys = erased.map(ErasedKeyFiles::warnings).orElse(List.of());
         return grants;
     }
 
-    /** Returns warnings about the local files that {@link #grants} selected, threads and names. */
+    /** Returns the warnings that are known after {@link #grants}. */
     List<Problem> warnings() {
         Herd herd = services.barn().image().herds().get(assignment.plan().herd());
         return Stream.of(
                         DagWarnings.of(archive.dag(), herd),
                         newFiles.warnings(),
+                        unreadKeys,
                         coverage.warnings())
                 .flatMap(List::stream)
                 .toList();

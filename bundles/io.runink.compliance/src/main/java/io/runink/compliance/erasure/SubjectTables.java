@@ -115,7 +115,7 @@ final class SubjectTables {
     private record Use(Place place, String herd, String pipeline, boolean writes) {}
 
     /** Tables of one name are searched separately if their logins or warehouses may differ. */
-    private record Place(DatasetName dataset, String catalog) {}
+    private record Place(DatasetName dataset, String table, String catalog) {}
 
     /** Tables that one slice may reach. A connection grants its hosts only for its own tables. */
     private record Login(String herd, String scheme, String connection, Authority authority) {}
@@ -169,28 +169,28 @@ final class SubjectTables {
         Map<Use, Table> uses = uses();
         Map<Place, Table> read = new LinkedHashMap<>();
         Map<Place, Table> written = new LinkedHashMap<>();
-        Map<DatasetName, Set<String>> latestKeys = new HashMap<>();
+        Map<String, Set<String>> latestKeys = new HashMap<>();
         Set<List<Object>> sources = new HashSet<>();
         uses.forEach((use, table) -> {
             (use.writes() ? written : read).merge(use.place(), table, Table::andOther);
             if (!use.writes()) {
-                sources.add(List.of(table.dataset(), use.herd(), use.pipeline()));
+                sources.add(List.of(use.place().table(), use.herd(), use.pipeline()));
             } else if (!table.keys().isEmpty()) {
-                latestKeys.put(table.dataset(), table.keyNames());
+                latestKeys.put(use.place().table(), table.keyNames());
             }
         });
         for (Use use : uses.keySet()) {
-            DatasetName dataset = use.place().dataset();
+            String table = use.place().table();
             // A pipeline that writes back to its source has not created the rows there.
-            if (use.writes() && sources.contains(List.of(dataset, use.herd(), use.pipeline()))) {
-                written.keySet().removeIf(it -> it.dataset().equals(dataset));
+            if (use.writes() && sources.contains(List.of(table, use.herd(), use.pipeline()))) {
+                written.keySet().removeIf(it -> it.table().equals(table));
             }
         }
         // Two places may be one table, for which only the latest keys are known to be right.
         written.values()
                 .removeIf(it ->
                         !it.keys().isEmpty()
-                                && !it.keyNames().equals(latestKeys.get(it.dataset())));
+                                && !it.keyNames().equals(latestKeys.get(identity(it))));
         Map<Place, Table> all = new LinkedHashMap<>(written);
         read.forEach(all::putIfAbsent);
         // The search of one table says nothing about another of the same name.
@@ -203,6 +203,11 @@ final class SubjectTables {
         return all.values().stream()
                 .map(it -> omitted.contains(it.dataset()) ? it.with(false, it.held()) : it)
                 .toList();
+    }
+
+    /** Lineage has a name for each spelling of a table. */
+    private String identity(Table table) {
+        return DatasetOverlap.identity(table.by().absolute(context, table.node()));
     }
 
     /** Returns the uses of tables, least recent first. */
@@ -224,6 +229,7 @@ final class SubjectTables {
                 Place place =
                         new Place(
                                 table.dataset(),
+                                identity(table),
                                 DatasetOverlap.catalog(node, by.absolute(context, node)));
                 Use use = new Use(place, by.run().herd(), by.run().scenario(), sink);
                 Table before = uses.remove(use);

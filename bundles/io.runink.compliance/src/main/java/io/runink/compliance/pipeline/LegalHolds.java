@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
@@ -12,12 +13,15 @@ import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -88,7 +92,46 @@ public final class LegalHolds {
                         .forEach(it -> names.add(it.uri()));
             }
         }
+        if (!holds.isEmpty()) {
+            names.addAll(heldOutputs(runs.stream().map(it -> it.run().herd()).toList()));
+        }
         return names;
+    }
+
+    /** Past runs supply the outputs of other partitions, parameters and replaced URIs. */
+    private Set<String> heldOutputs(List<String> herds) {
+        Set<String> names = new HashSet<>();
+        Set<List<Object>> known = new HashSet<>();
+        Map<List<Object>, Optional<Dag>> dags = new HashMap<>();
+        for (RunRecord run : new PastRuns(context).completed()) {
+            Bindings bindings = Bindings.of(run);
+            if (herds.contains(run.herd()) && known.add(List.of(run.dagDigest(), bindings))) {
+                dags.computeIfAbsent(
+                                List.of(run.dagDigest(), bindings.partitioned("")),
+                                _ -> Optional.ofNullable(PipelineRun.storedDag(context, run)))
+                        .ifPresent(it ->
+                                names.addAll(heldOutputs(new PipelineRun(run, it, List.of()))));
+            }
+        }
+        return names;
+    }
+
+    private List<String> heldOutputs(PipelineRun by) {
+        List<String> names = new ArrayList<>();
+        for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
+            DatasetName dataset = by.dataset(context, sink);
+            if ((!dataset.local() || (!sink.appends() && mayExist(dataset)))
+                    && ColumnLabels.of(by.dag()).held(sink).isEmpty()
+                    && !reason(by, sink, dataset).isEmpty()) {
+                names.add(dataset.uri());
+            }
+        }
+        return names;
+    }
+
+    /** In a cluster, a file may be visible only to another node. */
+    private boolean mayExist(DatasetName file) {
+        return Files.exists(Path.of(file.name())) || !context.need(Barn.class).alone();
     }
 
     private Stream<DatasetName> rewritable(PipelineRun by, Node end) {

@@ -13,6 +13,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnFlow;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnMarks;
+import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
@@ -114,6 +115,23 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     /** The personal columns of a contract. */
     public static List<Field> personal(Contract contract) {
         return contract.fields().stream().filter(ColumnMarks::personal).toList();
+    }
+
+    /** Returns the columns of a source or sink that have an unmasked subject key. */
+    public List<String> keyColumns(Node end) {
+        if (declared().stream().allMatch(it -> SubjectScope.declared(it).isEmpty())) {
+            return List.of();
+        }
+        ColumnLabels labels = ColumnLabels.of(dag);
+        return contract(end).fields().stream()
+                .map(Field::name)
+                .filter(name ->
+                        labels.origins(end, name).stream()
+                                .anyMatch(it ->
+                                        it.unmasked()
+                                                && !it.has(Change.COMPUTED)
+                                                && labels.subjectKey(it)))
+                .toList();
     }
 
     /** Returns the contract of the rows that a node reads or writes. */
@@ -236,7 +254,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
                 ends().collect(Collectors.toMap(Node::name, it -> absolute(context, it)));
         Map<String, String> patterns =
                 ends().collect(Collectors.toMap(Node::name, it -> allPartitions(context, it)));
-        return new BoundDatasets(uris, patterns, Set.of());
+        return new BoundDatasets(uris, patterns, Set.of(), Map.of());
     }
 
     /** Returns the absolute URIs in an option of the run's task, for all partitions. */

@@ -49,19 +49,34 @@ public record ProcessingRecords(ServiceContext context) {
             PipelineRun by = columns.getFirst().by();
             activities.add(activity(by, columns, herds.get(by.run().herd())));
         }
+        // A subject key makes rows personal, even if no column is marked.
+        for (PipelineRun by : all.versions()) {
+            if (by.ends().anyMatch(it -> !by.keyColumns(it).isEmpty())
+                    && pipelines.putIfAbsent(
+                                    List.of(by.run().herd(), by.run().scenario()), List.of())
+                            == null) {
+                activities.add(activity(by, List.of(), herds.get(by.run().herd())));
+            }
+        }
         return new EvidenceSigner(context)
                 .sign(
                         "records",
                         evidence -> new ProcessingReport(activities, all.missing(), evidence));
     }
 
-    private static ProcessingActivity activity(
+    private ProcessingActivity activity(
             PipelineRun by, List<PersonalColumn> columns, @Nullable Herd herd) {
         Map<String, String> labels = herd == null ? Map.of() : herd.labels();
         Stream<String> missing =
                 Stream.concat(
                         HERD_LABELS.stream().filter(it -> labels.getOrDefault(it, "").isEmpty()),
                         LABELS.stream().filter(it -> by.labels(it).isEmpty()));
+        Stream<String> data =
+                columns.isEmpty()
+                        ? by.ends().flatMap(it -> by.keyColumns(it).stream())
+                        : columns.stream()
+                                .filter(PersonalColumn::original)
+                                .map(PersonalColumn::column);
         return new ProcessingActivity(
                 by.run().herd(),
                 labels.getOrDefault("controller", ""),
@@ -72,15 +87,17 @@ public record ProcessingRecords(ServiceContext context) {
                 by.labels("subjects"),
                 by.labels("retention"),
                 by.labels("transfers"),
-                columns.stream()
-                        .filter(PersonalColumn::original)
-                        .map(PersonalColumn::column)
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                recipients(columns),
+                data.distinct().sorted().toList(),
+                columns.isEmpty() ? keyRecipients(by) : recipients(columns),
                 security(by, columns),
                 missing.toList());
+    }
+
+    private List<DataRecipient> keyRecipients(PipelineRun by) {
+        return by.remainingSinks(context).stream()
+                .filter(it -> !by.keyColumns(it).isEmpty())
+                .map(it -> new DataRecipient(by.dataset(context, it).uri(), by.keyColumns(it)))
+                .toList();
     }
 
     /** Returns the outputs with personal data, each with its unmasked columns. */

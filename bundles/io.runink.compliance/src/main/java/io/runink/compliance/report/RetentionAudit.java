@@ -113,6 +113,7 @@ public record RetentionAudit(ServiceContext context) {
             for (Node end : by.ends().toList()) {
                 DatasetName dataset = by.dataset(context, end);
                 if (!PipelineRun.personal(by.contract(end)).isEmpty()
+                        || !by.keyColumns(end).isEmpty()
                         || by.contract(end).fields().stream()
                                 .anyMatch(it -> labels.of(by).exposed(end, it.name()))) {
                     unlimited.add(dataset.uri());

@@ -15,6 +15,7 @@ import io.runink.service.Revision;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ProjectService.ApplyOutcome;
 import io.runink.service.deploy.ProjectService.ApplyResult;
+import io.runink.service.plan.PlanService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -118,7 +119,8 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
     /**
      * Returns the herd's other deployments whose triggers follow a changed connection.
      *
-     * @throws RuninkException if one of them can run now, but not in the new environment
+     * @throws RuninkException if one of them can run now, but not in the new environment, or needs
+     *     an approval there
      */
     private List<Deployment> redirected(Content content) {
         if (!changesEnvironment()) {
@@ -135,6 +137,9 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
                         .forEach(redirected::add);
             }
         }
+        context.need(PlanService.class)
+                .admitEnvironment(
+                        context.caller(), new PlanService.NextEnvironment(herd, replaced));
         return redirected;
     }
 

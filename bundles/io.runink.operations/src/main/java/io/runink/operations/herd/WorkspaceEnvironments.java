@@ -1,5 +1,6 @@
 package io.runink.operations.herd;
 
+import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -18,11 +19,13 @@ import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TextFile;
+import io.runink.service.plan.PlanService;
 import io.runink.spi.isolation.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the environments of a local caller's workspace, and stores them with their herds. */
@@ -141,6 +144,12 @@ public record WorkspaceEnvironments(ServiceContext context) {
                             .formatted(file.name()));
         }
         Herd changed = herd.in(file.environment());
+        if (deployed && !changed.parameters().equals(herd.parameters())) {
+            context.require(Action.HERD_WRITE, herd.name());
+            context.need(PlanService.class)
+                    .admitEnvironment(
+                            context.caller(), new PlanService.NextEnvironment(changed, Set.of()));
+        }
         context.barn().submit(new BarnCommand.PutHerd(changed));
         return changed;
     }

@@ -10,7 +10,6 @@ import io.runink.service.context.BoundDatasets;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.DagRegistry.AdmissionRequest;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -68,11 +67,8 @@ public record Destination(
             Dag dag,
             @Nullable Herd stored) {
         Map<String, String> values = parameters == null ? null : deployed.parameters();
-        Map<String, String> now =
-                new Destination(null, values, deployed.inputs(), deployed.outputs(), "")
-                        .datasets(context, dag, stored)
-                        .uris();
-        Map<String, String> next = datasets(context, dag, stored).uris();
-        return nodes.stream().allMatch(it -> Objects.equals(now.get(it), next.get(it)));
+        return new Destination(null, values, deployed.inputs(), deployed.outputs(), "")
+                .datasets(context, dag, stored)
+                .sameAs(datasets(context, dag, stored), nodes);
     }
 }

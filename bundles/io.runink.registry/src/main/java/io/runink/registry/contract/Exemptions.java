@@ -6,6 +6,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.Placeholders;
 import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DatasetName;
@@ -71,8 +72,14 @@ record Exemptions(
                         ? datasets.uri(node)
                         : Placeholders.uri(node);
         // The labels come from the source's dataset, so another input needs another approval.
-        String source = it.origin().node();
-        String input = labels.inherits(source) ? " " + datasets.patterns().get(source) : "";
+        Node source = labels.flow().node(it.origin().node()).orElseThrow();
+        String input =
+                labels.inherits(source.name())
+                        ? " "
+                                + datasets.pattern(source)
+                                + DatasetLabel.part(source)
+                                + ColumnLayout.of(source).text()
+                        : "";
         boolean code = it.kind() == Disclosure.Kind.UNKNOWN_CODE;
         String origin = labels.contract(it.origin()).id() + ":" + it.origin().field().name();
         String how =

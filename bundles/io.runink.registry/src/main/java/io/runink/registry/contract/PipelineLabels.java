@@ -15,7 +15,9 @@ import io.runink.service.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The labels of a pipeline's columns, including those that its herd has recorded for datasets.
@@ -29,8 +31,9 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
             ServiceContext context,
             RecordedContracts contracts,
             HerdVersions versions,
-            Dag dag,
+            Dag compiled,
             BoundDatasets datasets) {
+        Dag dag = datasets.selecting(compiled);
         Function<String, Optional<StepDescriptor>> steps =
                 ColumnFlow.installed(context.need(Plugins.class));
         ColumnLabels declared = new ColumnLabels(ColumnFlow.of(dag, steps));
@@ -40,7 +43,13 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
                 new ArrayList<>(DatasetKey.declaredBy(declared, datasets.patterns()));
         Optional<Contract> own = RecordedLabels.record(known, keys);
         RecordedLabels recorded = new RecordedLabels(contracts, versions, own);
-        known.addAll(recorded.all());
+        // Once a contract's layout has been admitted, its earlier layouts no longer bind it.
+        boolean admitted = own.filter(it -> versions.last(it.id()) != null).isPresent();
+        Set<List<String>> current =
+                known.stream().map(PipelineLabels::place).collect(Collectors.toSet());
+        recorded.all().stream()
+                .filter(it -> !admitted || !current.contains(place(it)))
+                .forEach(known::add);
         keys.addAll(recorded.keys());
         Dag keyed = new InheritedKeys(keys, List.of()).apply(dag, datasets::pattern);
         InheritedLabels inherited =
@@ -48,5 +57,9 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
 
         return new PipelineLabels(
                 inherited.columns(), own.stream().toList(), recorded.unreadable());
+    }
+
+    private static List<String> place(DatasetLabel it) {
+        return List.of(it.contract(), it.uri(), it.part(), it.column());
     }
 }

@@ -3,6 +3,7 @@ package io.runink.registry.contract;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
@@ -76,7 +77,9 @@ final class RecordedLabels {
             places.put(name + ".uri", it.uri());
             places.put(name + ".part", it.part());
             places.put(name + ".contract", it.contract());
+            places.put(name + ".layout", it.layout().text());
             content.append(List.of(it.uri(), it.part(), it.column(), it.contract(), field.name()));
+            content.append(it.layout().text());
         }
         for (DatasetKey it : keys) {
             String name = "key_" + (fields.size() + 1);
@@ -88,6 +91,7 @@ final class RecordedLabels {
             places.put(name + ".subjects", it.subjects());
             places.put(name + ".catalog", it.catalog());
             places.put(name + ".contract", it.contract());
+            places.put(name + ".layout", it.layout().text());
             content.append(it);
         }
         if (fields.isEmpty()) {
@@ -111,16 +115,28 @@ final class RecordedLabels {
             String uri = places.getOrDefault(it.name() + ".uri", "");
             String part = places.getOrDefault(it.name() + ".part", "");
             String contract = places.getOrDefault(it.name() + ".contract", "");
+            ColumnLayout layout =
+                    ColumnLayout.parse(places.getOrDefault(it.name() + ".layout", ""));
             String subjects = places.get(it.name() + ".subjects");
             if (subjects == null) {
                 Field field =
                         latest(contract)
                                 .flatMap(last -> last.field(it.component()))
                                 .orElseGet(() -> stored(it.component(), it, null));
+                ColumnLayout current =
+                        latest(contract)
+                                .filter(last -> last.fields().contains(field))
+                                .map(last -> layout.at(last, field))
+                                .orElse(layout);
                 if (ColumnMarks.personal(field)) {
                     all.add(
                             new DatasetLabel(
-                                    uri, part, ColumnNames.sourceName(it), contract, field));
+                                    uri,
+                                    part,
+                                    ColumnNames.sourceName(it),
+                                    contract,
+                                    field,
+                                    current));
                 }
             } else if (!superseded(contract)) {
                 String catalog = places.getOrDefault(it.name() + ".catalog", "");
@@ -131,7 +147,8 @@ final class RecordedLabels {
                                 ColumnNames.sourceName(it),
                                 subjects,
                                 contract,
-                                catalog));
+                                catalog,
+                                layout));
             }
         }
     }

@@ -80,6 +80,7 @@ public final class ProjectPlanner {
         }
         int unchanged = addChanges(details);
         checkIdentity();
+        checkRedirected(propose);
         state.retained().forEach(this::checkRetained);
         Set<String> dropped = state.dropped();
         state.removed().stream().filter(it -> dropped.contains(it.name())).forEach(this::remove);
@@ -265,6 +266,21 @@ public final class ProjectPlanner {
             }
         }
         return admitted;
+    }
+
+    /** Deployments outside the project use the herd's connections and defaults too. */
+    private void checkRedirected(boolean propose) {
+        Set<String> replaced = new HashSet<>(state.dropped());
+        state.targets().forEach(it -> replaced.add(it.replaces()));
+        String file = EnvironmentFile.path(state.bundle().environment().name());
+        for (Problem it :
+                new RedirectedDeployments(context, state.herd(), replaced).review(propose)) {
+            if (context.ownerOnly()) {
+                findings.warning(file, it);
+            } else {
+                findings.error(file, it);
+            }
+        }
     }
 
     /** Two repositories in one herd are the same project by default. */

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.SubjectScope;
@@ -55,7 +56,7 @@ public record ErasureScope(
      */
     List<Field> keys(Node node, Contract contract, String uri) {
         Set<Field> keys = new HashSet<>(columns.columns(contract));
-        keys.addAll(read(node, contract, uri, keys, it -> it.covers(node, uri)));
+        keys.addAll(read(node, contract, uri, keys, it -> it.covers(node, contract, uri)));
         return contract.fields().stream()
                 .filter(it -> keys.contains(it) || compared.contains(name(contract, it)))
                 .toList();
@@ -130,13 +131,17 @@ public record ErasureScope(
                             it.column(),
                             it.subjects(),
                             it.contract(),
-                            it.catalog())) {
+                            it.catalog(),
+                            it.layout().text())) {
                 out.writeUTF(text);
             }
         }
     }
 
-    /** Reads a scope. Version 1 of the format has neither holders nor sources. */
+    /**
+     * Reads a scope. Version 1 of the format has neither holders nor sources, and version 2 has no
+     * layouts.
+     */
     static ErasureScope read(DataInputStream in, int version) throws IOException {
         SubjectScope columns = new SubjectScope(in.readUTF(), names(in), names(in));
         Set<String> compared = names(in);
@@ -151,7 +156,8 @@ public record ErasureScope(
                             in.readUTF(),
                             in.readUTF(),
                             in.readUTF(),
-                            in.readUTF()));
+                            in.readUTF(),
+                            ColumnLayout.parse(version == 2 ? "" : in.readUTF())));
         }
         return new ErasureScope(columns, compared, sources, heldDatasets, holders);
     }

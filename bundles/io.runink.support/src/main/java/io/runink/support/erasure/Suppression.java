@@ -3,6 +3,7 @@ package io.runink.support.erasure;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.ErasedKeyCheck;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -42,6 +43,7 @@ public final class Suppression {
 
     private final ErasedKeys erased;
     private final DigestKey key;
+    private final UnreadKeys unread;
     private final Map<Column, Set<ErasureScope>> columns = new LinkedHashMap<>();
 
     /**
@@ -59,11 +61,13 @@ public final class Suppression {
         this.erased = erased;
         this.key = key;
         Function<Node, String> uri = it -> uris.getOrDefault(it.name(), "");
+        this.unread = new UnreadKeys(labels.flow(), uri);
         for (ErasureScope scope : erased.scopes()) {
             Predicate<Node> held =
                     it -> scope.held(labels, it, uri) || (internal && !labels.held(it).isEmpty());
             Function<Node, List<Field>> keys =
                     it -> scope.keys(it, labels.flow().output(it), uri.apply(it));
+            unread.add(scope, held);
             List<ErasedKeyCheck> checks = new ArrayList<>(ErasedKeyCheck.of(labels, keys, held));
             for (Node node : labels.flow().nodes()) {
                 if (node instanceof Node.Source) {
@@ -79,6 +83,11 @@ public final class Suppression {
                                 columns.computeIfAbsent(column, _ -> new HashSet<>()).add(scope));
             }
         }
+    }
+
+    /** Returns the sources whose rows cannot be compared, each with a key that it omits. */
+    public Map<String, DatasetKey> unread() {
+        return unread.bySource();
     }
 
     /** Returns the message for the slice that runs some nodes; empty if it compares nothing. */

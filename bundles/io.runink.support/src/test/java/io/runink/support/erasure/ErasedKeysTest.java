@@ -3,8 +3,11 @@ package io.runink.support.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.SubjectScope;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +42,8 @@ final class ErasedKeysTest {
                                     "email",
                                     "staff",
                                     "staff@1.0.0",
-                                    "crm")),
+                                    "crm",
+                                    new ColumnLayout(2, "", ";", ""))),
                     Set.of("postgres://db/held"),
                     Set.of("csv:///payslips.csv"));
     private static final String FIRST = "0000000000a1";
@@ -96,6 +100,17 @@ final class ErasedKeysTest {
         assertThat(read.scopes()).containsExactly(ALL);
         assertThat(read.erasures()).containsExactly(FIRST);
         assertThat(read.digests(List.of(ALL), KeyForm.EXACT)).containsExactly(5, 6);
+    }
+
+    @Test
+    void theKeysOfTheSecondFormatHaveTheDefaultLayout() throws IOException {
+        // An empty name, five empty sets, and one key of six empty strings.
+        byte[] stored = ByteBuffer.allocate(38).putInt(22, 1).array();
+
+        ErasureScope read =
+                ErasureScope.read(new DataInputStream(new ByteArrayInputStream(stored)), 2);
+
+        assertThat(read.sources()).containsExactly(new DatasetKey("", "", "", "", "", ""));
     }
 
     @Test
