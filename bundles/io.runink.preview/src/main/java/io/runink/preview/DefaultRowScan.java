@@ -80,8 +80,8 @@ public final class DefaultRowScan implements RowScan {
         // One more row shows whether the dataset exceeds the maximum.
         long rows = scan.rows() == Long.MAX_VALUE ? scan.rows() : scan.rows() + 1;
         Map<String, List<String>> arguments =
-                AdHocPipeline.arguments(Map.of(), "rows", rows, List.of());
-        ResolvedDataset dataset = ResolvedDataset.of(scan.uri(), Map.of(), context);
+                AdHocPipeline.arguments(scan.options(), "rows", rows, List.of());
+        ResolvedDataset dataset = ResolvedDataset.of(scan.uri(), scan.options(), context);
         AdHocPipeline.Result result =
                 new AdHocPipeline(context, scan.herd())
                         .run(

@@ -186,6 +186,20 @@ final class DatasetLabelsIT {
     }
 
     @Test
+    void reportsKeepTheLabelsAndKeysOfAnInputThatAnEarlierRunSelected() throws IOException {
+        herd.runi().write("data/others.csv", "id,email\n9,cy@example.com\n");
+        String marking = "@parameter(\"file\")\n" + masked("data/{file}.csv");
+        run("copy", plain("data/patients.csv"));
+        run("masked", marking, "--set", "file=patients");
+        run("masked", marking, "--set", "file=others");
+
+        assertThat(herd.run("compliance", "masking").exits(1).out()).contains("copy.csv");
+        assertThat(herd.run("compliance", "erase", "42", "--certify").exits(1).out())
+                .containsPattern("patients.csv +1 +erasable")
+                .contains("copy.csv");
+    }
+
+    @Test
     void aReaderThatOmitsTheKeyIsWarnedOfErasedPersons() throws IOException {
         herd.runi().write("tickets.csv", ROWS);
         run("masked", masked("data/patients.csv"));
@@ -197,7 +211,7 @@ final class DatasetLabelsIT {
         herd.runi().run("compliance", "approve", request);
 
         assertThat(run("copy", plain("data/*.csv")))
-                .contains("RNK-AGENT-055", "the key 'id' of 'patient@1.0.0'");
+                .contains("RNK-AGENT-055", "the key of contract 'patient@1.0.0'");
         assertThat(run("other", plain("tickets.csv"))).doesNotContain("RNK-AGENT-055");
         assertThat(run("masked", masked("data/patients.csv"))).doesNotContain("RNK-AGENT-055");
     }
@@ -214,12 +228,6 @@ final class DatasetLabelsIT {
         herd.runi()
                 .run("deploy", "--dag", "export.jar", "--name", "export", "--on-hook", "export")
                 .exits(0);
-        herd.runi()
-                .write(
-                        "features/shops.dsl",
-                        "@contract(\"Rows.java\")\nScenario: shops\n"
-                                + plain("data/shops.csv")
-                                + "@sink(\"csv://shops.csv\")\n");
 
         selectFile("patients");
         assertThat(herd.runi().run("plan").toString()).contains(NEEDS_APPROVAL, "'export'");

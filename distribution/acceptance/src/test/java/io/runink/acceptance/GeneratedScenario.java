@@ -74,6 +74,9 @@ final class GeneratedScenario {
 
     final String name;
 
+    /** The name of the source that reads the persons. */
+    final String people;
+
     /** The outputs, as directories and tables, that may contain phone numbers. */
     final Set<String> revealing = new TreeSet<>();
 
@@ -118,7 +121,8 @@ final class GeneratedScenario {
         }
         columns.put("note", Content.PLAIN);
         columns.put("account", Content.PLAIN);
-        last = source("people", contract(true, false));
+        people = source("people", contract(true, false));
+        last = people;
         for (int i = random.nextInt(4); i >= 0; i--) {
             Objects.requireNonNull(STEPS.get(pick(oneIn(2) ? FREQUENT : STEPS.keySet())))
                     .accept(this);

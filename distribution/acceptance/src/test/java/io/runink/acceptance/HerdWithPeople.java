@@ -1,5 +1,8 @@
 package io.runink.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +54,12 @@ abstract class HerdWithPeople {
                 @Label(name = "subject-key", value = "id")
                 @Label(name = "legal-hold", value = "audit")
                 record Kept(String id, @Pii String email, String note) {}
+                @Contract(id = "note", version = "1.0.0")
+                record Note(String note) {}
+                @Contract(id = "bill", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                @Label(name = "legal-hold", value = "tax")
+                record Bill(@Length(max = 1) String id) {}
                 @Contract(id = "card", version = "1.0.0")
                 record Card(@Pii String id, @Pii String email, String note) {}
                 @Step("Address")
@@ -77,6 +86,15 @@ abstract class HerdWithPeople {
         herd = TestHerd.in(folder).inThreads().strict().apply();
         herd.runi().write("Rows.java", CONTRACTS);
         herd.runi().write("people.csv", "id,email,note\n42,ada@example.com,\n7,bo@example.com,\n");
+    }
+
+    /** Erases person 42, and returns the plan. */
+    JsonNode erase() {
+        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
+        Runi.Result approval =
+                herd.runi().run("compliance", "approve", plan.path("request").asText());
+        assertThat(approval.exit()).as("%s", approval).isIn(0, 1);
+        return plan;
     }
 
     /** Runs a scenario that writes the file NAME.csv, and returns its output and warnings. */

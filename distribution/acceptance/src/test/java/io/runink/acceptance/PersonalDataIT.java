@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The messages and reports for personal data that a contract alone does not protect. */
 final class PersonalDataIT extends HerdWithPeople {
@@ -202,6 +204,21 @@ final class PersonalDataIT extends HerdWithPeople {
         assertThat(herd.run("run", "--scenario", "failed.dsl").exit()).isNotZero();
 
         assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("printed.txt");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void leaksAndErasuresReadASourceWithItsOptions(int line) throws IOException {
+        herd.runi()
+                .write(
+                        "people.csv",
+                        (line == 0 ? "" : "Members,,\nid,email,note\n") + "42,ada@example.com,\n");
+        herd.runi().write("reports/printed.txt", "ada@example.com\n");
+        run("masked", PEOPLE.replace(")", ", header-line=" + line + ")") + "@step(\"mask\")\n");
+
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("printed.txt");
+        erase();
+        assertThat(folder.resolve("reports/printed.txt")).content().doesNotContain("ada@");
     }
 
     @Test

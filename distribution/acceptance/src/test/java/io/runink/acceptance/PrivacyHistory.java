@@ -6,6 +6,7 @@ import io.runink.acceptance.GeneratedScenario.Reader;
 import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class PrivacyHistory {
     private final TestHerd herd;
     private final boolean held;
     private final boolean strict;
+    private final boolean changesInput;
     private final Instant started = Instant.now().minusSeconds(1);
     private final PostgresServer database = PostgresServer.shared();
     private final Set<String> revealing = new TreeSet<>();
@@ -63,6 +65,7 @@ final class PrivacyHistory {
         this.runi = runi;
         this.herd = TestHerd.named(id, runi);
         this.held = random.nextInt(5) == 0;
+        this.changesInput = seed % 4 == 1;
         this.strict = random.nextBoolean();
     }
 
@@ -104,8 +107,25 @@ final class PrivacyHistory {
             export(table);
         }
         if (!running.isEmpty()) {
+            if (changesInput) {
+                runWithAnotherInput(running.getFirst());
+            }
             erase();
         }
+    }
+
+    /** Afterward, no latest run may declare that the first input has personal data. */
+    private void runWithAnotherInput(GeneratedScenario scenario) throws IOException {
+        List<String> lines = Files.readAllLines(runi.folder().resolve("data/people.csv"));
+        lines.removeIf(it -> it.contains(marker("key", 0)));
+        runi.write("data/others.csv", String.join("\n", lines) + "\n");
+        command(
+                        "run",
+                        "--scenario",
+                        scenario.name + ".dsl",
+                        "--input",
+                        scenario.people + "=csv://data/others.csv")
+                .exits(0);
     }
 
     /** Other herds permit rejected rows that a contract without marks does not hide. */

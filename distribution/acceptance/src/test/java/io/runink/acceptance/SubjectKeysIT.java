@@ -16,8 +16,7 @@ final class SubjectKeysIT extends HerdWithPeople {
         run("masked", PEOPLE + "@step(\"mask\")\n");
         run("ids", PEOPLE.replace("Person", "Bare"));
 
-        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
-        herd.runi().run("compliance", "approve", plan.path("request").asText());
+        JsonNode plan = erase();
 
         assertThat(plan.path("unsearched")).isEmpty();
         assertThat(Files.readAllLines(folder.resolve("ids.csv"))).containsExactly("id", "7");
@@ -32,8 +31,7 @@ final class SubjectKeysIT extends HerdWithPeople {
         run("stock", parts);
         run("mixed", parts.replace("parts.csv", "p*.csv"));
 
-        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
-        herd.runi().run("compliance", "approve", plan.path("request").asText());
+        JsonNode plan = erase();
         run("stock", parts);
 
         assertThat(plan.path("unsearched").toString())
@@ -88,8 +86,7 @@ final class SubjectKeysIT extends HerdWithPeople {
                 """);
         assertThat(folder.resolve("rejected.json")).content().contains("\"42\"");
 
-        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
-        herd.runi().run("compliance", "approve", plan.path("request").asText());
+        erase();
 
         assertThat(folder.resolve("rejected.json")).content().doesNotContain("\"42\"");
     }
@@ -120,8 +117,7 @@ final class SubjectKeysIT extends HerdWithPeople {
                 @step("mask")
                 """);
 
-        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
-        herd.runi().run("compliance", "approve", plan.path("request").asText());
+        JsonNode plan = erase();
 
         assertThat(plan.path("unsearched").toString()).contains("sales.csv");
         assertThat(folder.resolve("sales.csv")).content().contains("42,7");
@@ -162,11 +158,54 @@ final class SubjectKeysIT extends HerdWithPeople {
                                 database.address("public.seating"),
                                 ExternalSinks.POSTGRES));
 
-        JsonNode plan = herd.run("compliance", "erase", "42", "--request", "--json").json();
-        herd.runi().run("compliance", "approve", plan.path("request").asText());
+        erase();
 
         assertThat(folder.resolve("seating.csv")).hasContent("id,desk");
         assertThat(database.query("SELECT id FROM seating")).containsExactly("42");
+    }
+
+    @Test
+    void aPositionInOnePartOfAFileSelectsNoRowOfAnother() throws Exception {
+        String script =
+                """
+                import sqlite3
+                sqlite3.connect('staff.db').executescript('''
+                    CREATE TABLE a AS SELECT '42' id, 'x' desk UNION ALL SELECT '7', 'x';
+                    CREATE TABLE b AS SELECT '7' id, 'x' desk UNION ALL SELECT '42', 'x';''')
+                """;
+        assertThat(
+                        new ProcessBuilder("python3", "-c", script)
+                                .directory(folder.toFile())
+                                .start()
+                                .waitFor())
+                .isZero();
+        run("first", "@source(\"sqlite://staff.db\", table=\"a\", contract=\"Employee\")\n");
+        run("second", "@source(\"sqlite://staff.db\", table=\"b\", contract=\"Employee\")\n");
+
+        erase();
+
+        assertThat(folder.resolve("first.csv")).hasContent("id,desk\n7,x");
+        assertThat(folder.resolve("second.csv")).hasContent("id,desk\n7,x");
+    }
+
+    @Test
+    void thePlanListsTheOutputOfAReaderWithoutKeysOrMarks() throws IOException {
+        run("notes", PEOPLE.replace("Person", "Note"));
+        run("masked", PEOPLE + "@step(\"mask\")\n");
+
+        assertThat(herd.run("compliance", "erase", "42").out())
+                .containsPattern("notes.csv +1 +pseudonymised");
+    }
+
+    @Test
+    void theRejectedRowsOfAHeldSourceAreHeld() throws IOException {
+        run("bills", PEOPLE.replace("Person", "Bill") + "@dlq(\"json://rejected.json\")\n");
+
+        erase();
+
+        assertThat(folder.resolve("rejected.json")).content().contains("\"42\"");
+        assertThat(herd.run("compliance", "erase", "42", "--certify").exits(0).out())
+                .containsPattern("rejected.json +1 +held");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.runink.service.preview;
 import io.runink.service.Caller;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Applies Java code to every value of a file, for example to count or hash values. The code runs in
@@ -19,11 +20,25 @@ public interface RowScan {
      * @param chosen the body of a Java predicate on {@code row}, a map from column to value
      * @param code the body of a Java method with the parameters {@code column}, {@code value} and
      *     {@code chosen}, which returns a finding or null
+     * @param options the source options that select and parse the rows
      */
-    record Scan(String herd, Path workspace, String uri, long rows, String chosen, String code) {
+    record Scan(
+            String herd,
+            Path workspace,
+            String uri,
+            long rows,
+            String chosen,
+            String code,
+            Map<String, List<String>> options) {
         /** Creates a scan in which no row is chosen. */
-        public Scan(String herd, Path workspace, String uri, long rows, String code) {
-            this(herd, workspace, uri, rows, "return false;", code);
+        public Scan(
+                String herd,
+                Path workspace,
+                String uri,
+                long rows,
+                String code,
+                Map<String, List<String>> options) {
+            this(herd, workspace, uri, rows, "return false;", code, options);
         }
     }
 

@@ -68,11 +68,8 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
         return suppression.unread().entrySet().stream()
                 .map(it ->
                         AgentError.KEY_UNREAD.problem(
-                                "'%s' may load erased persons: it omits the key '%s' of '%s'"
-                                        .formatted(
-                                                it.getKey(),
-                                                it.getValue().column(),
-                                                it.getValue().contract()),
+                                "'%s' may load erased persons: it omits the key of contract '%s'"
+                                        .formatted(it.getKey(), it.getValue().contract()),
                                 "add that column to the contract as its 'subject-key', and"
                                         + " remove it with a 'select' step"))
                 .toList();

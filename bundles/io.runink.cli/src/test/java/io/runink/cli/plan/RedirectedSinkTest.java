@@ -3,16 +3,20 @@ package io.runink.cli.plan;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.herd.Connection;
+import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
+import io.runink.service.plan.PlanService;
 import io.runink.service.registry.DagRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +61,18 @@ final class RedirectedSinkTest {
         bench.apply(MASKED, OPEN);
         bench.deploy("open", "", OPEN);
         bench.scenarios = List.of(MASKED);
+        bench.enforcePolicies();
+        scratch("wh");
+        Herd next = bench.bundle().herd(bench.cli.services.need(Barn.class).image());
+        var request = new PlanService.NextEnvironment(next, Set.of());
 
-        assertApplyIsDenied();
+        assertThatThrownBy(() ->
+                        bench.plans
+                                .evaluate(bench.cli.caller(), bench.bundle(), false)
+                                .requireClean())
+                .hasMessageContainingAll("RNK-CLI-037", "the dataset of sink 'out'");
+        assertThatThrownBy(() -> bench.plans.admitEnvironment(bench.cli.caller(), request))
+                .hasMessageContainingAll("RNK-CLI-037", "the dataset of sink 'out'");
     }
 
     @Test

@@ -56,7 +56,8 @@ record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String>
                                     row.file().isEmpty() || it.path().endsWith("/" + row.file()))
                             .forEach(it ->
                                     found.add(
-                                            KeySearch.plain(new RowSearch.Found(it, row.line()))));
+                                            KeySearch.position(
+                                                    source, new RowSearch.Found(it, row.line()))));
                 }
             }
         }

@@ -103,7 +103,7 @@ final class Eraser {
         try {
             // An interrupted attempt may have left staged copies.
             commit();
-            SubjectValueSearch search = new SubjectValueSearch(context, key, all.versions());
+            SubjectValueSearch search = new SubjectValueSearch(context, key, all.readers());
             PersonalValues words = search.words();
             SubjectRows rows = find();
             Set<RowSearch.Found> positions = new HashSet<>(rows.positions());

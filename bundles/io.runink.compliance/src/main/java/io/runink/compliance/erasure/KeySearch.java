@@ -10,9 +10,9 @@ import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.origin.InputFile;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
@@ -109,6 +109,7 @@ final class KeySearch {
                         try {
                             add(
                                     context.need(RowSearch.class).find(context.caller(), search),
+                                    source,
                                     column,
                                     result);
                         } catch (RuninkException e) {
@@ -142,10 +143,10 @@ final class KeySearch {
         return "the search in column '" + column.name() + "' failed with " + problem.code();
     }
 
-    private void add(RowSearch.Matches matches, Field column, Result result) {
-        matches.exact().forEach(it -> result.rows().add(plain(it)));
+    private void add(RowSearch.Matches matches, Node source, Field column, Result result) {
+        matches.exact().forEach(it -> result.rows().add(position(source, it)));
         if (key.ignoresCase(column.name())) {
-            matches.otherCase().forEach(it -> result.rows().add(plain(it)));
+            matches.otherCase().forEach(it -> result.rows().add(position(source, it)));
         } else if (!matches.otherCase().isEmpty()) {
             result.gaps()
                     .add(
@@ -226,14 +227,9 @@ final class KeySearch {
         return "column '%1$s' has the value; specify --column %1$s".formatted(column.name());
     }
 
-    /**
-     * Removes the source name from a position, so that positions from different sources compare
-     * equal.
-     */
-    static RowSearch.Found plain(RowSearch.Found row) {
-        InputFile file = row.file();
-        return new RowSearch.Found(
-                new InputFile("", file.path(), file.bytes(), file.changed()), row.line());
+    /** See {@link SourceFormat#inPart}. */
+    static RowSearch.Found position(Node node, RowSearch.Found row) {
+        return new RowSearch.Found(SourceFormat.inPart(node, row.file()), row.line());
     }
 
     SubjectKey key() {

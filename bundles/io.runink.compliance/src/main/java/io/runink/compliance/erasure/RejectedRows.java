@@ -18,6 +18,7 @@ import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunKeys;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -289,6 +291,8 @@ record RejectedRows(
         Predicate<JsonRow> wanted = wanted(run, keys);
         int[] found = {0};
         int[] doubtful = {0};
+        // The empty text sorts first, so one row without a hold makes the queue erasable.
+        SortedSet<String> holds = new TreeSet<>();
         Optional<List<Long>> parsed =
                 RowRedactor.scan(
                         file,
@@ -298,6 +302,7 @@ record RejectedRows(
                             }
                             if (wanted.test(row)) {
                                 found[0]++;
+                                holds.add(hold(keys, row));
                             } else if (keys.mayHave(row)) {
                                 doubtful[0]++;
                             }
@@ -308,7 +313,7 @@ record RejectedRows(
                 return Optional.of(
                         "it contains the person's rows, and the DAG of its run has expired");
             }
-            locations.queued(by, found[0]);
+            locations.queued(by, found[0], holds.first());
         }
         if (parsed.isEmpty()) {
             return Optional.of("only rejected rows in JSON are searched");
@@ -320,9 +325,14 @@ record RejectedRows(
                                 + KeySearch.rows(doubtful[0]));
     }
 
-    /** Matches the person's rows by their key, or by their position in the input. */
+    /** Matches the person's rows that are not held, by their key or their position in the input. */
     Predicate<JsonRow> wanted(RunRecord run) throws IOException {
-        return wanted(run, new RejectedKeys(search, inherited, run));
+        RejectedKeys keys = new RejectedKeys(search, inherited, run);
+        return wanted(run, keys).and(it -> hold(keys, it).isEmpty());
+    }
+
+    private static String hold(RejectedKeys keys, JsonRow row) {
+        return keys.by().map(it -> it.hold(row.text("source"))).orElse("");
     }
 
     private Predicate<JsonRow> wanted(RunRecord run, RejectedKeys keys) throws IOException {
@@ -336,17 +346,22 @@ record RejectedRows(
                         || inputs.stream()
                                 .filter(it -> it.source().equals(row.text("source")))
                                 .filter(it -> named(it, row.text("file")))
-                                .anyMatch(it -> at(it, row));
+                                .anyMatch(it -> at(it, part(keys, it), row));
     }
 
     private static boolean named(InputFile file, String text) {
         return text.isEmpty() || file.path().endsWith("/" + text);
     }
 
-    private boolean at(InputFile file, JsonRow row) {
+    private static String part(RejectedKeys keys, InputFile file) {
+        return keys.by().map(it -> SourceFormat.part(it.dag().node(file.source()))).orElse("");
+    }
+
+    private boolean at(InputFile file, String part, JsonRow row) {
         return positions.stream()
                 .anyMatch(it ->
                         row.has("line", it.line())
+                                && it.file().source().equals(part)
                                 && it.file().path().equals(file.path())
                                 && it.file().bytes() == file.bytes()
                                 && it.file().changed().equals(file.changed()));

@@ -7,6 +7,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.InputFile;
 import io.runink.api.run.RunReport;
 import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -56,6 +57,7 @@ final class SubjectLocations {
 
     private final List<PersonalColumn> undeclared;
     private final LegalHolds holds;
+    private final HerdLabels labels;
 
     /** Files that sources with {@code since} have read, each with the names of the pipelines. */
     private final Map<DatasetName, Set<String>> loaded = new HashMap<>();
@@ -64,6 +66,7 @@ final class SubjectLocations {
         this.context = context;
         this.last = pipelines.list().stream().map(it -> it.run().run()).collect(Collectors.toSet());
         this.undeclared = PersonalColumn.undeclared(context, pipelines);
+        this.labels = new HerdLabels(context, pipelines);
         this.holds = new LegalHolds(context, pipelines.list());
     }
 
@@ -159,25 +162,27 @@ final class SubjectLocations {
                 later.lines(),
                 Set.of(),
                 Set.of(),
-                later.held(),
+                later.rejected() && earlier.held().isEmpty() ? "" : later.held(),
                 Stream.concat(earlier.clear().stream(), later.clear().stream())
                         .distinct()
                         .toList());
     }
 
     /** Adds rows that a run rejected. */
-    void rejected(PipelineRun by, int more) {
-        rejected(by, others -> others + more);
+    void rejected(PipelineRun by, int more, String held) {
+        boolean erasable =
+                all.stream().anyMatch(it -> it.rejected() && isBy(it, by) && it.held().isEmpty());
+        rejected(by, others -> others + more, erasable ? "" : held);
     }
 
     /**
      * Records all of the person's rows in a run's queue, including those that were traced to it.
      */
-    void queued(PipelineRun by, int count) {
-        rejected(by, others -> Math.max(others, count));
+    void queued(PipelineRun by, int count, String held) {
+        rejected(by, others -> Math.max(others, count), held);
     }
 
-    private void rejected(PipelineRun by, IntUnaryOperator count) {
+    private void rejected(PipelineRun by, IntUnaryOperator count, String held) {
         Node queue = by.dag().nodes(Node.Dlq.class).findFirst().orElseThrow();
         DatasetName dataset = queue(by, queue);
         int others =
@@ -198,7 +203,7 @@ final class SubjectLocations {
                         List.of(),
                         Set.of(),
                         Set.of(),
-                        "",
+                        held,
                         clear(by, dataset)));
     }
 
@@ -244,7 +249,7 @@ final class SubjectLocations {
         SortedMap<Long, Long> present = rows.computeIfAbsent(location, same -> new TreeMap<>());
         Set<String> digest = digests.computeIfAbsent(location, same -> new HashSet<>());
         for (TrackedRow row : more) {
-            row.seen().forEach(it -> written.add(KeySearch.plain(it)));
+            row.seen().forEach(it -> written.add(KeySearch.position(sink, it)));
             digest.add(row.sha256());
             // An erased row has no location.
             if (!row.erased()) {
@@ -296,7 +301,10 @@ final class SubjectLocations {
     List<String> unmasked(PipelineRun by, Node node) {
         return node instanceof Node.Sink
                 ? clear(by, by.dataset(context, node))
-                : PipelineRun.personal(by.contract(node)).stream().map(Field::name).toList();
+                : by.contract(node).fields().stream()
+                        .map(Field::name)
+                        .filter(it -> labels.of(by).exposed(node, it))
+                        .toList();
     }
 
     private List<String> clear(PipelineRun by, DatasetName dataset) {

@@ -11,6 +11,7 @@ import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.PersonReport.LocationKind;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -111,6 +113,7 @@ final class SubjectRows {
 
     private final Set<RowSearch.Found> positions = new LinkedHashSet<>();
     private final SubjectLocations locations;
+    private final SourceSearch sources;
     private final Map<String, String> unsearched = new TreeMap<>();
     private final Map<String, String> conditions = new TreeMap<>();
     private final Set<String> compared = new TreeSet<>();
@@ -132,7 +135,9 @@ final class SubjectRows {
         this.earlier = EarlierRuns.of(context, pipelines, key);
         this.labels = new HerdLabels(context, pipelines);
         this.locations = new SubjectLocations(context, pipelines);
-        this.before = before.stream().map(KeySearch::plain).collect(Collectors.toSet());
+        this.sources =
+                new SourceSearch(context, search, locations, unsearched, compared, new HashMap<>());
+        this.before = Set.copyOf(before);
     }
 
     List<Location> locations() {
@@ -175,7 +180,9 @@ final class SubjectRows {
     /** Counts the person's rows in tables, optionally after deleting them. */
     TableFindings searchTables(boolean delete) {
         List<PipelineRun> runs = earlier.chronological(pipelines);
-        return new TableFindings(new SubjectTables(context, key, runs).run(delete), delete);
+        return new TableFindings(
+                new SubjectTables(context, key, runs).including(pipelines.others()).run(delete),
+                delete);
     }
 
     /** Returns whether the search covered everything. */
@@ -193,12 +200,14 @@ final class SubjectRows {
         List<PipelineRun> all = new ArrayList<>(earlier.runs());
         all.addAll(last);
         person.requireColumns(all, pipelines.missing().isEmpty());
-        RunInputs inputs = RunInputs.of(context, all, before);
         pipelines.herds().forEach(it -> context.require(Action.RUN_START, it));
         var queues = new RejectedRows(context, person, positions, pipelines.keys(context));
         try {
             queues.queryOtherNodes(herd, all, gaps);
             List.of(gaps.nodes(), gaps.files()).forEach(unsearched::putAll);
+            RunInputs inputs = RunInputs.of(context, all, before);
+            positions.addAll(before);
+            positions.addAll(sources.positions(all));
             for (PipelineRun pipeline : pipelines.inOrder()) {
                 for (PipelineRun by : all) {
                     if (by.samePipeline(pipeline)) {
@@ -206,13 +215,14 @@ final class SubjectRows {
                     }
                 }
             }
+            sources.findInOthers(pipelines);
             if (locations.all().isEmpty() && key.column().isEmpty()) {
                 all.forEach(it -> unsearched.putAll(search.inOtherColumns(it)));
             }
             queues.find(herd, all, locations, unsearched);
             EarlierRuns.open(context, herd).forEach(unsearched::putIfAbsent);
             earlier.unsearched().forEach(unsearched::putIfAbsent);
-            PersonalOutputs outputs = new PersonalOutputs(context, pipelines.versions());
+            PersonalOutputs outputs = new PersonalOutputs(context, pipelines);
             outputs.afterSearching(all).unchecked().forEach(unsearched::putIfAbsent);
             new UnsearchedDatasets(context, key, unsearched, conditions).review(pipelines);
             unsearched.putAll(new UndeclaredKeys(context, search).gaps(all));
@@ -236,14 +246,16 @@ final class SubjectRows {
             if (!searchSource(by, source, inputs, found)) {
                 opaque.add(source);
             }
-            found.addAll(before);
             found.addAll(corrected.of(by, source, inputs.files(by, source)));
             found.addAll(locations.written());
             positions.addAll(found);
+            // Other sources may have found rows in the same part of a file.
+            String part = SourceFormat.part(source);
+            positions.stream().filter(it -> it.file().source().equals(part)).forEach(found::add);
             if (inputs.include(by, source, found)) {
                 withPerson.add(source);
             }
-            follow(by, source, undeclared.isEmpty() ? found : positions);
+            follow(by, source, found);
             if (source.readsNewFiles()) {
                 locations.loaded(by, inputs.files(by, source));
             }
@@ -309,24 +321,9 @@ final class SubjectRows {
             }
             return false;
         }
-        if (!search.canRead(by, source)) {
-            unsearched.put(
-                    dataset,
-                    "it is in an external system: query it for the rows where "
-                            + SubjectKey.condition(keys));
-            return false;
-        }
-        found.addAll(rows(search.of(by, source, keys), dataset, keys));
-        locations.source(by, source, keys, found);
-        return true;
-    }
-
-    private Set<RowSearch.Found> rows(KeySearch.Result result, String dataset, List<Field> keys) {
-        keys.forEach(it -> compared.add(it.name()));
-        if (!result.gaps().isEmpty()) {
-            unsearched.put(dataset, String.join("; ", result.gaps()));
-        }
-        return result.rows();
+        Optional<Set<RowSearch.Found>> rows = sources.find(by, source, keys);
+        rows.ifPresent(found::addAll);
+        return rows.isPresent();
     }
 
     private void follow(PipelineRun by, Node.Source source, Set<RowSearch.Found> found)
@@ -340,7 +337,7 @@ final class SubjectRows {
         }
         outputs.forEach((output, rows) -> {
             if (output.isEmpty()) {
-                locations.rejected(by, rows.size());
+                locations.rejected(by, rows.size(), by.hold(source.name()));
             } else {
                 locations.written(by, by.dag().node(output), rows);
             }
@@ -378,7 +375,8 @@ final class SubjectRows {
             unsearched.put(dataset.uri(), why);
             return;
         }
-        Set<RowSearch.Found> found = rows(search.written(by, sink, keys), dataset.uri(), keys);
+        Set<RowSearch.Found> found =
+                sources.rows(search.written(by, sink, keys), dataset.uri(), keys);
         for (Path file : files) {
             Set<RowSearch.Found> inFile =
                     found.stream()

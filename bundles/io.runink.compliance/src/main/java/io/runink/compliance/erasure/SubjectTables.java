@@ -17,6 +17,7 @@ import io.runink.api.secret.SecretStore;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.pipeline.KeyColumns;
 import io.runink.compliance.pipeline.LegalHolds;
+import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.service.context.ServiceContext;
@@ -123,6 +124,7 @@ final class SubjectTables {
     private final ServiceContext context;
     private final SubjectKey key;
     private final List<PipelineRun> runs;
+    private final List<OtherSource> others = new ArrayList<>();
 
     /**
      * Creates the search.
@@ -133,6 +135,12 @@ final class SubjectTables {
         this.context = context;
         this.key = key;
         this.runs = runs;
+    }
+
+    /** Adds the source tables that only earlier runs have selected. */
+    SubjectTables including(List<OtherSource> sources) {
+        sources.stream().filter(OtherSource::selectable).forEach(others::add);
+        return this;
     }
 
     /**
@@ -214,8 +222,13 @@ final class SubjectTables {
     private Map<Use, Table> uses() {
         Map<Use, Table> uses = new LinkedHashMap<>();
         LegalHolds holds = new LegalHolds(context, runs);
-        for (PipelineRun by : runs) {
-            for (Node node : by.ends().filter(it -> isTable(by, it)).toList()) {
+        List<Map.Entry<PipelineRun, Node>> ends = new ArrayList<>();
+        others.forEach(it -> ends.add(Map.entry(it.by(), it.node())));
+        runs.forEach(by -> by.ends().forEach(it -> ends.add(Map.entry(by, it))));
+        for (Map.Entry<PipelineRun, Node> end : ends) {
+            PipelineRun by = end.getKey();
+            Node node = end.getValue();
+            if (isTable(by, node)) {
                 KeyColumns columns = KeyColumns.of(context, key, by, node);
                 boolean sink = node instanceof Node.Sink;
                 Table table =

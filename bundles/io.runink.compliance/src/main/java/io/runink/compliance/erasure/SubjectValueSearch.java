@@ -10,6 +10,7 @@ import io.runink.api.flow.SubjectScope;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.context.ServiceContext;
@@ -218,7 +219,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                                         context.caller(),
                                         new RowSearch.Source(workspace, source, uri))
                                 .present()
-                        && known.add(List.of(workspace, uri))) {
+                        && known.add(List.of(workspace, uri, SourceFormat.part(source)))) {
                     read.add(new Read(by, source));
                 }
             }
@@ -229,7 +230,8 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
     private List<String> scan(Read read, PersonalValues words, String code, String own) {
         PipelineRun by = read.by();
         Contract contract = by.contract(read.source());
-        List<Field> keys = key.columns(contract);
+        SourceFormat format = new SourceFormat(read.source(), contract);
+        List<Field> keys = format.scanned(key.columns(contract).stream()).toList();
         Set<Field> personal = new HashSet<>(PipelineRun.personal(contract));
         personal.addAll(SubjectScope.declared(contract));
         String chosen =
@@ -243,7 +245,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         List<Object> values = new ArrayList<>(own.isEmpty() ? List.of() : List.of(own));
         values.addAll(
                 List.of(
-                        PersonalValues.literals(personal.stream()),
+                        PersonalValues.literals(format.scanned(personal.stream())),
                         PersonalValues.LENGTH_MIN,
                         words.salt()));
         RowScan.Scan scan =
@@ -253,7 +255,8 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                         by.uris(read.source()),
                         Long.MAX_VALUE,
                         chosen,
-                        code.formatted(values.toArray()));
+                        code.formatted(values.toArray()),
+                        format.options());
         return context.need(RowScan.class).scan(context.caller(), scan).values();
     }
 

@@ -9,6 +9,7 @@ import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.pipeline.LegalHolds;
+import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -89,6 +90,9 @@ public final class Suppressions {
             }
             by.dag().nodes(Node.Source.class).forEach(it -> sources.addAll(keys(person, by, it)));
         }
+        all.others().stream()
+                .filter(it -> it.selection() == OtherSource.Selection.CERTAIN)
+                .forEach(it -> sources.addAll(keys(person, it.by(), it.node())));
         for (PipelineRun by : all.versions()) {
             ColumnLabels labels = by.columns(context);
             for (Node end : by.ends().filter(it -> !labels.held(it).isEmpty()).toList()) {

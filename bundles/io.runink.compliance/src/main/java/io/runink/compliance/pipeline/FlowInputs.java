@@ -46,18 +46,20 @@ final class FlowInputs {
                         .flatMap(it -> it.dag().nodes(Node.Source.class))
                         .anyMatch(it -> !DatasetLabel.identified(it, it.uri()));
         for (PipelineRun by : runs) {
-            for (Node end : by.ends().toList()) {
-                String uri = by.allPartitions(context, end);
-                if (DatasetLabel.identified(end, uri)) {
-                    add(DatasetOverlap.extent(end, uri), by.dataset(context, end));
-                    if (SubjectScope.possible(by.contract(end))) {
-                        parts.computeIfAbsent(uri, _ -> new HashSet<>())
-                                .add(DatasetLabel.part(end));
-                    }
-                }
-            }
+            by.ends().forEach(it -> add(by, it));
             for (String uri : by.taskDatasets(context, TaskNode.WRITES)) {
                 by.flows().forEach(it -> add(uri, it.to()));
+            }
+        }
+    }
+
+    /** Adds the dataset of a source or sink, before any flow is examined. */
+    void add(PipelineRun by, Node end) {
+        String uri = by.allPartitions(context, end);
+        if (DatasetLabel.identified(end, uri)) {
+            add(DatasetOverlap.extent(end, uri), by.dataset(context, end));
+            if (SubjectScope.possible(by.contract(end))) {
+                parts.computeIfAbsent(uri, _ -> new HashSet<>()).add(DatasetLabel.part(end));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.runink.compliance.pipeline;
 
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.Disclosure;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Labels the columns of runs, including what the latest pipelines of their herd declare. */
+/** Labels the columns of runs, including what the pipelines of their herd declare. */
 public final class HerdLabels {
 
     private final ServiceContext context;
@@ -28,6 +29,25 @@ public final class HerdLabels {
                             DatasetLabel.declaredBy(
                                     by.columns(context), by.datasets(context).patterns()));
         }
+        for (OtherSource source : all.others()) {
+            String herd = source.by().run().herd();
+            List<DatasetLabel> known = byHerd.computeIfAbsent(herd, _ -> new ArrayList<>());
+            source.labels(context).stream()
+                    .filter(it -> !lifted(it, herd, all))
+                    .forEach(known::add);
+        }
+    }
+
+    /** Returns whether the contract's latest version has the column without a mark. */
+    private static boolean lifted(DatasetLabel label, String herd, VisiblePipelines all) {
+        return all.list().reversed().stream()
+                .filter(it -> it.run().herd().equals(herd))
+                .flatMap(it -> it.declared().stream())
+                .filter(it -> it.id().equals(label.contract()))
+                .findFirst()
+                .flatMap(it -> it.field(label.field().name()))
+                .filter(it -> !ColumnMarks.personal(it))
+                .isPresent();
     }
 
     public ColumnLabels of(PipelineRun by) {

@@ -83,7 +83,10 @@ public record PersonalColumn(
         for (PipelineRun by : all.earlier()) {
             of(context, by).stream().filter(it -> known.add(it.identity())).forEach(columns::add);
         }
-        columns.addAll(undeclared(context, all));
+        List<PersonalColumn> undeclared = undeclared(context, all);
+        columns.removeIf(it ->
+                undeclared.stream().anyMatch(other -> other.sameAs(it) && other.writtenBy(it.by)));
+        columns.addAll(undeclared);
         return columns;
     }
 

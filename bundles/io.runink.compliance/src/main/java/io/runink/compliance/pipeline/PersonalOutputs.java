@@ -36,9 +36,14 @@ public final class PersonalOutputs {
     private final FlowInputs inputs;
 
     /** Follows the personal data of the latest run of each pipeline version. */
-    public PersonalOutputs(ServiceContext context, List<PipelineRun> runs) {
+    public PersonalOutputs(ServiceContext context, VisiblePipelines all) {
+        List<PipelineRun> runs = all.versions();
         this.context = context;
         this.inputs = new FlowInputs(context, runs);
+        for (OtherSource it : all.others()) {
+            inputs.add(it.by(), it.node());
+            personal.add(it.by().dataset(context, it.node()));
+        }
         for (PipelineRun by : runs) {
             by.ends()
                     .filter(it -> SubjectScope.possible(by.contract(it)))

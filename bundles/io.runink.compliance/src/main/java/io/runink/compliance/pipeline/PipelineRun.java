@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -112,6 +113,15 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
                 .findFirst();
     }
 
+    /** Returns the legal hold of a source's contract, which covers its rejected rows; or empty. */
+    public String hold(String source) {
+        return dag.nodes(Node.Source.class)
+                .filter(it -> it.name().equals(source))
+                .map(it -> label(contract(it), "legalHold"))
+                .findFirst()
+                .orElse("");
+    }
+
     /** The personal columns of a contract. */
     public static List<Field> personal(Contract contract) {
         return contract.fields().stream().filter(ColumnMarks::personal).toList();
@@ -174,9 +184,22 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
         if (bindings.parameters().isEmpty()) {
             return uris(node);
         }
+        return everyUri(context, node, bindings.replaced());
+    }
+
+    /** Returns {@link #everyAbsolute} for the URI in the scenario, even if the run replaced it. */
+    String everyDeclared(ServiceContext context, Node node) {
+        boolean replaced = Bindings.of(run).replaced().containsKey(node.name());
+        return absolute(
+                context,
+                node,
+                replaced ? everyUri(context, node, new TreeMap<>()) : everyUri(context, node));
+    }
+
+    private String everyUri(ServiceContext context, Node node, SortedMap<String, String> replaced) {
         Dag compiled = DagStore.known(context, run.dagDigest()).dag();
         Dag open =
-                new Bindings("", bindings.connections(), new TreeMap<>(), bindings.replaced())
+                new Bindings("", Bindings.of(run).connections(), new TreeMap<>(), replaced)
                         .effective(compiled);
         return PartitionKey.pattern(
                 ParameterBinding.every(compiled, Placeholders.uri(open.node(node.name()))));

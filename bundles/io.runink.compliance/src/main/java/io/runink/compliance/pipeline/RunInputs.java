@@ -68,13 +68,10 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
     /** Returns whether a run has read one of these rows from a source. */
     public boolean include(PipelineRun by, Node.Source source, Set<RowSearch.Found> rows)
             throws IOException {
-        Set<InputFile> found =
-                rows.stream().map(it -> unnamed(it.file())).collect(Collectors.toSet());
-        return files(by, source).stream().map(RunInputs::unnamed).anyMatch(found::contains);
-    }
-
-    private static InputFile unnamed(InputFile it) {
-        return new InputFile("", it.path(), it.bytes(), it.changed());
+        Set<InputFile> found = rows.stream().map(RowSearch.Found::file).collect(Collectors.toSet());
+        return files(by, source).stream()
+                .map(it -> SourceFormat.inPart(source, it))
+                .anyMatch(found::contains);
     }
 
     /**
@@ -124,7 +121,7 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
             boolean persons = hasPersons(by, source);
             for (InputFile file : index.inputs(source.name())) {
                 Path path = Path.of(file.path());
-                InputFile then = unnamed(file);
+                InputFile then = SourceFormat.inPart(source, file);
                 if ((persons || isProduced(path))
                         && !noted.contains(then)
                         && changed(file, path, erasures)) {

@@ -28,10 +28,19 @@ public final class RunKeys {
     /** The columns of outputs that have a key which their writer does not declare, by herd. */
     private final Map<String, Set<DatasetKey>> passedOn = new HashMap<>();
 
-    RunKeys(ServiceContext context, List<PipelineRun> latest, List<PipelineRun> earlier) {
+    RunKeys(
+            ServiceContext context,
+            List<PipelineRun> latest,
+            List<PipelineRun> earlier,
+            List<OtherSource> others) {
         this.context = context;
         Map<String, List<DatasetKey>> current = declared(latest);
         Map<String, List<DatasetKey>> former = declared(earlier);
+        for (OtherSource it : others) {
+            (it.selection() == OtherSource.Selection.CERTAIN ? current : former)
+                    .computeIfAbsent(it.by().run().herd(), _ -> new ArrayList<>())
+                    .addAll(it.keys(context));
+        }
         for (String herd :
                 Stream.concat(current.keySet().stream(), former.keySet().stream()).toList()) {
             byHerd.computeIfAbsent(

@@ -29,11 +29,27 @@ import java.util.stream.Stream;
  *     neither has nor can fetch
  */
 public record VisiblePipelines(
-        List<PipelineRun> list, List<PipelineRun> earlier, List<String> missing) {
+        List<PipelineRun> list,
+        List<PipelineRun> earlier,
+        List<String> missing,
+        List<OtherSource> others) {
+
+    /** Describes pipelines that have always had the same sources. */
+    public VisiblePipelines(
+            List<PipelineRun> list, List<PipelineRun> earlier, List<String> missing) {
+        this(list, earlier, missing, List.of());
+    }
 
     /** The latest versions, followed by the earlier ones. */
     public List<PipelineRun> versions() {
         return Stream.concat(list.stream(), earlier.stream()).toList();
+    }
+
+    /** The {@link #versions}, followed by the runs that selected other sources. */
+    public List<PipelineRun> readers() {
+        Stream<PipelineRun> more =
+                others.stream().filter(OtherSource::selectable).map(OtherSource::by);
+        return Stream.concat(versions().stream(), more).toList();
     }
 
     /** The latest versions; one that writes a dataset comes before those that read it. */
@@ -111,16 +127,18 @@ public record VisiblePipelines(
                 missing.add(run.herd() + "/" + run.scenario());
             }
         }
-        RunKeys keys = new RunKeys(context, list, earlier);
+        List<OtherSource> sources = OtherSource.of(context, list, versions);
+        RunKeys keys = new RunKeys(context, list, earlier, sources);
         return new VisiblePipelines(
                 list.stream().map(keys::inherit).toList(),
                 earlier.stream().map(keys::inherit).toList(),
-                List.copyOf(missing));
+                List.copyOf(missing),
+                sources);
     }
 
     /** Returns the subject keys of the datasets, for runs that are not among these. */
     public RunKeys keys(ServiceContext context) {
-        return new RunKeys(context, list, earlier);
+        return new RunKeys(context, list, earlier, others);
     }
 
     /** Returns the herds of all pipelines, including the missing ones. */

@@ -120,7 +120,7 @@ public record PersonalDataAudit(ServiceContext context) {
         faults.addAll(disclosures(all));
         List<String> scanned = new ArrayList<>();
         Map<String, String> unsearched = new TreeMap<>();
-        Coverage coverage = new PersonalOutputs(context, all.versions()).coverage();
+        Coverage coverage = new PersonalOutputs(context, all).coverage();
         for (PipelineRun it : all.versions()) {
             faults.addAll(cards(it, scanned, unsearched));
             // The scan covers every partition of every sink. Rejected rows hide personal columns.
@@ -263,7 +263,8 @@ public record PersonalDataAudit(ServiceContext context) {
                         context.workspace().root(),
                         by.scheme(sink) + "://" + files,
                         ROWS_MAX,
-                        CARD);
+                        CARD,
+                        Map.of());
         Map<String, Long> rows = new TreeMap<>();
         RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
         if (!found.complete()) {
@@ -323,7 +324,7 @@ public record PersonalDataAudit(ServiceContext context) {
                                 dataset));
             });
         }
-        for (DataFlow it : new PersonalOutputs(context, all.versions()).ofTasks()) {
+        for (DataFlow it : new PersonalOutputs(context, all).ofTasks()) {
             found.add(
                     new PossibleExposure(
                             it.herd(),

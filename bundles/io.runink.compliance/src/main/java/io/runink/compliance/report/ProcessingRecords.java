@@ -71,11 +71,12 @@ public record ProcessingRecords(ServiceContext context) {
                 Stream.concat(
                         HERD_LABELS.stream().filter(it -> labels.getOrDefault(it, "").isEmpty()),
                         LABELS.stream().filter(it -> by.labels(it).isEmpty()));
+        boolean declares = columns.stream().anyMatch(PersonalColumn::original);
         Stream<String> data =
                 columns.isEmpty()
                         ? by.ends().flatMap(it -> by.keyColumns(it).stream())
                         : columns.stream()
-                                .filter(PersonalColumn::original)
+                                .filter(it -> it.original() || !declares)
                                 .map(PersonalColumn::column);
         return new ProcessingActivity(
                 by.run().herd(),

@@ -106,7 +106,7 @@ public record RetentionAudit(ServiceContext context) {
      * derives from personal data is omitted only if the labels of its columns show none.
      */
     private List<String> unlimited(VisiblePipelines all, Map<DatasetName, DatasetRetention> kept) {
-        Coverage coverage = new PersonalOutputs(context, all.versions()).coverage();
+        Coverage coverage = new PersonalOutputs(context, all).coverage();
         HerdLabels labels = new HerdLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {

@@ -11,6 +11,7 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.Coverage;
 import io.runink.service.context.PastRuns;
@@ -58,7 +59,9 @@ final class SourceValues {
     /** Every source of personal data, with the reason to report unless its values are read. */
     private final Map<String, String> scope = new HashMap<>();
 
-    private final Map<String, PersonalFiles> readable = new LinkedHashMap<>();
+    /** By URI and by the part of the files. */
+    private final Map<String, Map<String, PersonalFiles>> readable = new LinkedHashMap<>();
+
     private final Map<String, String> unsearched = new TreeMap<>();
 
     /** Reads the sources of all versions of the pipelines, and of their unfinished runs. */
@@ -66,11 +69,11 @@ final class SourceValues {
         this.context = context;
         all.list().forEach(it -> add(it, true));
         // The values of a file that was deleted since are unknown, like those of deleted rows.
-        all.earlier().stream().filter(this::hasInputs).forEach(it -> add(it, false));
+        all.readers().stream().filter(this::hasInputs).forEach(it -> add(it, false));
         addUnfinished(herd);
         Coverage coverage = new Coverage(scope);
-        readable.forEach((uri, files) -> {
-            if (read(uri, files)) {
+        readable.forEach((uri, parts) -> {
+            if (parts.values().stream().filter(it -> !read(uri, it)).toList().isEmpty()) {
                 coverage.checked(uri);
             }
         });
@@ -135,20 +138,24 @@ final class SourceValues {
 
     private void add(String uri, PersonalFiles files) {
         scope.put(uri, "only the values of its first " + ROWS_MAX + " rows were compared");
-        readable.putIfAbsent(uri, files);
+        readable.computeIfAbsent(uri, _ -> new LinkedHashMap<>())
+                .putIfAbsent(SourceFormat.part(files.source), files);
     }
 
     /** Adds the values of files, and returns whether all rows were read. */
     private boolean read(String uri, PersonalFiles it) {
+        SourceFormat format = new SourceFormat(it.source, it.by.contract(it.source));
         String columns =
-                PersonalValues.literals(PipelineRun.personal(it.by.contract(it.source)).stream());
+                PersonalValues.literals(
+                        format.scanned(PipelineRun.personal(format.contract()).stream()));
         RowScan.Scan scan =
                 new RowScan.Scan(
                         it.by.run().herd(),
                         context.workspace().root(),
                         it.by.scheme(it.source) + "://" + it.files,
                         ROWS_MAX,
-                        DIGEST.formatted(columns, PersonalValues.LENGTH_MIN, values.salt()));
+                        DIGEST.formatted(columns, PersonalValues.LENGTH_MIN, values.salt()),
+                        format.options());
         try {
             RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
             found.values().stream()

@@ -1,0 +1,84 @@
+package io.runink.compliance.erasure;
+
+import io.runink.api.contract.Field;
+import io.runink.api.dag.Node;
+import io.runink.compliance.pipeline.OtherSource;
+import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.preview.RowSearch;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Searches the current content of sources.
+ *
+ * @param unsearched receives the gaps, by dataset
+ * @param compared receives the names of the compared columns
+ * @param results by run and source, so that one search sees one state of each source
+ */
+record SourceSearch(
+        ServiceContext context,
+        KeySearch search,
+        SubjectLocations locations,
+        Map<String, String> unsearched,
+        Set<String> compared,
+        Map<List<Object>, KeySearch.Result> results) {
+
+    /** Records and returns the person's rows; empty if the source does not consist of files. */
+    Optional<Set<RowSearch.Found>> find(PipelineRun by, Node.Source source, List<Field> keys) {
+        String dataset = by.dataset(context, source).uri();
+        if (!search.canRead(by, source)) {
+            unsearched.put(
+                    dataset,
+                    "it is in an external system: query it for the rows where "
+                            + SubjectKey.condition(keys));
+            return Optional.empty();
+        }
+        Set<RowSearch.Found> found = rows(result(by, source, keys), dataset, keys);
+        locations.source(by, source, keys, found);
+        return Optional.of(found);
+    }
+
+    /** Records the person's rows in the sources that only earlier runs have selected. */
+    void findInOthers(VisiblePipelines pipelines) {
+        for (OtherSource it : pipelines.others()) {
+            List<Field> keys = search.key().columns(it.by().contract(it.node()));
+            if (it.selectable() && !keys.isEmpty()) {
+                var _ = find(it.by(), it.node(), keys);
+            }
+        }
+    }
+
+    /** Returns the person's rows in the sources of runs. Readers without a key have them too. */
+    Set<RowSearch.Found> positions(List<PipelineRun> runs) {
+        Set<RowSearch.Found> all = new LinkedHashSet<>();
+        for (PipelineRun by : runs) {
+            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+                List<Field> keys = search.key().columns(by.contract(source));
+                if (!keys.isEmpty() && search.canRead(by, source)) {
+                    all.addAll(result(by, source, keys).rows());
+                }
+            }
+        }
+        return all;
+    }
+
+    private KeySearch.Result result(PipelineRun by, Node.Source source, List<Field> keys) {
+        List<Object> id = List.of(by.run().run(), source.name(), keys);
+        return results.computeIfAbsent(id, _ -> search.of(by, source, keys));
+    }
+
+    /** Records the columns and gaps of a result, and returns its rows. */
+    Set<RowSearch.Found> rows(KeySearch.Result result, String dataset, List<Field> keys) {
+        keys.forEach(it -> compared.add(it.name()));
+        if (!result.gaps().isEmpty()) {
+            unsearched.put(dataset, String.join("; ", result.gaps()));
+        }
+        return result.rows();
+    }
+}

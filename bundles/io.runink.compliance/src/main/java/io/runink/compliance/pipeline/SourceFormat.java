@@ -1,0 +1,60 @@
+package io.runink.compliance.pipeline;
+
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
+import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLayout;
+import io.runink.api.flow.DatasetLabel;
+import io.runink.api.origin.InputFile;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** How a source reads its files. A scan must read them in the same way to see the same values. */
+public record SourceFormat(Node.Source source, Contract contract) {
+
+    private static final Set<String> OPTIONS =
+            Set.of(
+                    "header-line",
+                    "range",
+                    "sheet",
+                    "rows",
+                    "table",
+                    "separator",
+                    "quote",
+                    "comment",
+                    "encoding",
+                    "blanks");
+
+    /** Identifies the sheet, table or other part that a source reads; empty for a whole file. */
+    public static String part(Node source) {
+        return (DatasetLabel.part(source) + " " + ColumnLayout.of(source).range())
+                .strip()
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns an input with its {@link #part} in place of its source's name. Positions are then
+     * equal for all sources that read the same rows, and for no others.
+     */
+    public static InputFile inPart(Node source, InputFile file) {
+        return new InputFile(part(source), file.path(), file.bytes(), file.changed());
+    }
+
+    public Map<String, List<String>> options() {
+        Map<String, List<String>> options = new TreeMap<>(source.options());
+        options.keySet().retainAll(OPTIONS);
+        return options;
+    }
+
+    /** Returns columns with the names that a scan sees. Without a header, it numbers them. */
+    public Stream<Field> scanned(Stream<Field> columns) {
+        return ColumnLayout.readsByPosition(source)
+                ? columns.map(
+                        it -> it.withNames("column_" + (contract.fields().indexOf(it) + 1), null))
+                : columns;
+    }
+}
