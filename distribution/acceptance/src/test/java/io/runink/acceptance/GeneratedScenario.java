@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,6 +64,9 @@ final class GeneratedScenario {
     /** Steps that move values between columns or rows have more combinations to explore. */
     private static final List<String> FREQUENT =
             List.of("function", "join", "join", "select", "sql");
+
+    private static final Pattern COMPUTING =
+            Pattern.compile("@step\\(\"(cast|command|copy\\d+|default|derive|python|sql)\"");
 
     /** What a column contains, in ascending order of protection. */
     private enum Content {
@@ -184,6 +188,10 @@ final class GeneratedScenario {
             return directory + "\", mode=\"append\"";
         }
         String column = any();
+        // Only a strict herd refuses names that may be computed from a key, such as hash buckets.
+        if (!strict && content(column) == Content.KEY && COMPUTING.matcher(tags).find()) {
+            column = "account";
+        }
         careless |= columns.get(column) != Content.PLAIN;
         return directory + "\", mode=\"append\", partition=\"" + column + "\"";
     }

@@ -209,6 +209,37 @@ final class SubjectKeysIT extends HerdWithPeople {
     }
 
     @Test
+    void aKeyThatNoLaterContractDeclaresStillIdentifiesThePerson() throws IOException {
+        herd = TestHerd.named(herd.name(), herd.runi()).inThreads().apply();
+        run(
+                "notes",
+                PEOPLE
+                        + """
+                        @step("select", ["id"])
+                        @step("sql", "SELECT id AS note FROM input", contract="Note")
+                        """);
+        run("again", "@source(\"csv://notes.csv\", contract=\"Note\")\n");
+
+        assertThat(herd.run("compliance", "erase", "42").out())
+                .containsPattern("notes.csv +1 +erasable")
+                .containsPattern("again.csv +1 +erasable");
+    }
+
+    @Test
+    void aDirectoryWhoseNameIsComputedFromAKeyIsReported() throws IOException {
+        String steps =
+                """
+                @step("mask")
+                @step("derive", bucket="id + ''")
+                @sink("parquet://parts/", mode="append", partition="bucket", name="parts")
+                """;
+
+        assertThat(run("buckets", PEOPLE + steps))
+                .contains("RNK-CLI-037", "may put the subject key");
+        assertThat(herd.run("compliance", "find", "42").exits(1).out()).contains("'bucket=KEY'");
+    }
+
+    @Test
     void anAmbiguousErasureMustNameTheKindOfSubject() throws IOException {
         herd.runi().write("employees.csv", "id,desk\n42,north\n");
         run("customers", PEOPLE + "@step(\"mask\")\n");

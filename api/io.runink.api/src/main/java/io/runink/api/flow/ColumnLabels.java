@@ -31,6 +31,7 @@ public final class ColumnLabels {
     private final Map<String, Map<String, List<ColumnOrigin>>> byNode = new HashMap<>();
     private final Map<String, Map<String, Field>> inherited;
     private final Map<String, List<Field>> reachable;
+    private final Map<String, List<Field>> subjectKeys = new HashMap<>();
 
     /** Equal origins are one object, so that a wide table's can be compared by identity. */
     private final Map<ColumnOrigin, ColumnOrigin> interned = new HashMap<>();
@@ -71,6 +72,21 @@ public final class ColumnLabels {
      * code passes on a column without personal data only under its own name.
      */
     public List<ColumnOrigin> origins(Node node, String column) {
+        return all(node, column).stream().filter(it -> !it.assumedKey()).toList();
+    }
+
+    /** Returns the unmasked subject keys that a column may have, even through unknown code. */
+    public List<ColumnOrigin> keys(Node node, String column) {
+        return all(node, column).stream().filter(this::unmaskedKey).toList();
+    }
+
+    private boolean unmaskedKey(ColumnOrigin origin) {
+        return origin.masks().isEmpty()
+                && subjectKey(origin)
+                && (origin.unmasked() || !origin.has(Change.EXEMPTED));
+    }
+
+    private List<ColumnOrigin> all(Node node, String column) {
         if (!byNode.containsKey(node.name())) {
             flow.upstream(node).forEach(this::label);
             label(node);
@@ -140,7 +156,9 @@ public final class ColumnLabels {
 
     /** Returns whether an origin is a column that its contract lists in {@code subject-key}. */
     public boolean subjectKey(ColumnOrigin origin) {
-        return SubjectScope.declared(contract(origin)).stream()
+        return subjectKeys
+                .computeIfAbsent(origin.node(), _ -> SubjectScope.declared(contract(origin)))
+                .stream()
                 .anyMatch(it -> it.name().equals(origin.field().name()));
     }
 
@@ -223,7 +241,7 @@ public final class ColumnLabels {
         Set<ColumnOrigin> followed = Collections.newSetFromMap(new IdentityHashMap<>());
         for (ColumnLink link : flow.links(node, field.name())) {
             if (link.kind() != Kind.INDIRECT && link.input() < inputs.size()) {
-                List<ColumnOrigin> origins = origins(inputs.get(link.input()), link.from());
+                List<ColumnOrigin> origins = all(inputs.get(link.input()), link.from());
                 // After unknown code, every column has the same assumed origins.
                 boolean other =
                         link.kind() == Kind.UNKNOWN
@@ -236,10 +254,14 @@ public final class ColumnLabels {
                 }
             }
         }
+        // An assumed key says nothing about the masks of a column that a contract newly declares.
+        List<ColumnOrigin> assumedKeys = all.stream().filter(ColumnOrigin::assumedKey).toList();
+        assumedKeys.forEach(all::remove);
         if (personal(field) && all.stream().noneMatch(it -> explains(it, field))) {
             all.add(newlyMarked(node, field, all));
         }
         newKey(node, field, all).ifPresent(all::add);
+        all.addAll(assumedKeys);
         Optional<AppliedMask> mask = flow.mask(node, field.name());
         return all.stream()
                 .map(it -> mask.isPresent() ? it.with(mask.get()) : it)
@@ -274,11 +296,14 @@ public final class ColumnLabels {
                 .anyMatch(it -> it.unmasked() && subjectKey(it));
     }
 
-    private static boolean carries(ColumnLink link, ColumnOrigin origin, Field to) {
+    private boolean carries(ColumnLink link, ColumnOrigin origin, Field to) {
         // The contract of decoded JSON marks its members itself.
         return link.kind() == Kind.DECODED
                 ? origin.field().sensitive()
-                : link.kind() != Kind.UNKNOWN || origin.personal() || link.from().equals(to.name());
+                : link.kind() != Kind.UNKNOWN
+                        || origin.personal()
+                        || link.from().equals(to.name())
+                        || unmaskedKey(origin);
     }
 
     private ColumnOrigin follow(Node node, ColumnLink link, ColumnOrigin origin, Field to) {
@@ -290,13 +315,17 @@ public final class ColumnLabels {
                                 : Basis.TRACED;
         Basis basis = Collections.max(List.of(own, origin.basis()));
         ColumnOrigin next =
-                origin.with(basis == Basis.ASSUMED && to.sensitive() ? Basis.MARKED : basis);
+                origin.with(
+                        basis == Basis.ASSUMED && to.sensitive() && origin.personal()
+                                ? Basis.MARKED
+                                : basis);
         if (!link.copies() && link.kind() != Kind.EQUATED) {
             next = next.with(Change.COMPUTED);
         }
         if (link.kind() == Kind.UNKNOWN && own == Basis.ASSUMED) {
             next = next.with(Change.UNANALYZED);
-            if (origin.concealed() && flow.mayRenameUnmarked(node, link, to.name())) {
+            if ((origin.concealed() || (origin.likely() && unmaskedKey(origin)))
+                    && flow.mayRenameUnmarked(node, link, to.name())) {
                 next = next.with(Change.QUERIED);
             }
         }

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a column is in its file. With other options, such as another header line, a source can read
- * the same values under another name.
+ * The location of a column in its file. With other options, such as another header line, a source
+ * can read the same values under another name.
  *
  * @param position the index of the column if the file has no header; otherwise -1
  * @param range the cells of a workbook; empty for all

@@ -75,6 +75,16 @@ public record ColumnOrigin(
         return personal && unmasked() && !has(Change.EXEMPTED);
     }
 
+    /** Returns whether the values are traced, or an unanalyzed query has selected them by name. */
+    public boolean likely() {
+        return basis != Basis.ASSUMED || has(Change.QUERIED);
+    }
+
+    /** Returns whether this is an unmarked subject key that unknown code may have copied. */
+    boolean assumedKey() {
+        return !personal && basis == Basis.ASSUMED;
+    }
+
     /** Returns whether rejected rows and messages must hide the column. */
     boolean concealed() {
         return exposed() || (has(Change.QUERIED) && masks.isEmpty() && !has(Change.EXEMPTED));

@@ -31,6 +31,8 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
         EQUAL_COLUMN,
         /** The values are in file names, and so in run records and receipts. */
         FILE_NAME,
+        /** File names are computed from a subject key, or by unknown code that receives one. */
+        COMPUTED_FILE_NAME,
         /** The source's contract lacks the protection that its dataset requires. */
         DATASET_LABEL,
         /** Code that is not analyzed has received the values, and may have copied them. */
@@ -40,7 +42,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
 
         /** Returns whether the pipeline may also run without disclosing anything. */
         public boolean possible() {
-            return this == UNKNOWN_CODE || this == REJECTED_ROWS;
+            return this == UNKNOWN_CODE || this == REJECTED_ROWS || this == COMPUTED_FILE_NAME;
         }
     }
 
@@ -85,6 +87,15 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
                 for (ColumnOrigin origin : labels.origins(node, column.name())) {
                     kind(labels, node, column, origin)
                             .ifPresent(it -> all.add(new Disclosure(node, column, origin, it)));
+                }
+                if (node instanceof Node.Sink sink && names(sink, column)) {
+                    labels.keys(sink, column.name()).stream()
+                            .filter(it -> it.has(Change.COMPUTED))
+                            .findFirst()
+                            .ifPresent(it ->
+                                    all.add(
+                                            new Disclosure(
+                                                    sink, column, it, Kind.COMPUTED_FILE_NAME)));
                 }
             }
         }
@@ -157,6 +168,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
                                     AppliedMask.of(origin.field(), Map.of()).text());
             case EQUAL_COLUMN -> "is unmasked, and equals the personal column " + from;
             case FILE_NAME -> "puts the personal values of " + from + " into directory names";
+            case COMPUTED_FILE_NAME -> "may put the subject key " + from + " into directory names";
             case DATASET_LABEL -> "is unmasked, but another contract protects " + from;
             case UNKNOWN_CODE ->
                     origin.has(Change.MASK_ASSUMED)

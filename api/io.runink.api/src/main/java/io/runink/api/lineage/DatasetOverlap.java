@@ -76,7 +76,7 @@ public final class DatasetOverlap {
                         .isPresent();
     }
 
-    /** Returns a text that is equal for the certain spellings of a table. */
+    /** Returns a string that is equal for the certain spellings of a table. */
     public static String identity(String uri) {
         return RemoteUri.parse(uri).map(it -> it.endpoint() + "/" + exact(it)).orElse(uri);
     }

@@ -111,7 +111,7 @@ final class Eraser {
                 rows = find();
                 positions.addAll(rows.positions());
             }
-            RejectedRows rejected = new RejectedRows(context, search, positions, all.keys(context));
+            RejectedRows rejected = new RejectedRows(context, search, positions, all);
             rejected.run(erasure.herd(), unchanged).forEach(this::deleted);
             goldens(words, search);
             texts(words);

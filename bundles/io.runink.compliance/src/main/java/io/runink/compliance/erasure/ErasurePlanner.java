@@ -3,7 +3,6 @@ package io.runink.compliance.erasure;
 import io.runink.api.barn.Barn;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
-import io.runink.api.flow.Disclosure;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetName;
@@ -139,10 +138,9 @@ public record ErasurePlanner(ServiceContext context) {
             if (by != null
                     && location.node() instanceof Node.Sink sink
                     && state(location) == TargetState.PSEUDONYMISED) {
-                Disclosure.of(by.columns(context), sink)
-                        .forEach(it ->
-                                assumed.putIfAbsent(
-                                        location.dataset().uri(), "it " + it.problem()));
+                new OutputColumns(by.columns(context), sink)
+                        .assumption()
+                        .ifPresent(it -> assumed.putIfAbsent(location.dataset().uri(), "it " + it));
             }
         }
         return assumed;

@@ -12,6 +12,7 @@ import io.runink.api.flow.Disclosure;
 import io.runink.api.flow.SubjectScope;
 import io.runink.compliance.pipeline.SubjectKey;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,8 +27,25 @@ record OutputColumns(ColumnLabels labels, Node sink) {
     boolean identify(boolean possible) {
         return Disclosure.of(labels, sink).stream()
                         .anyMatch(it -> possible || !it.kind().possible())
-                || origins(sink)
-                        .anyMatch(it -> it.unmasked() && (labels.subjectKey(it) || mayBeKey(it)));
+                || origins(sink).anyMatch(it -> it.unmasked() && mayBeKey(it))
+                || keyOrigins(sink).anyMatch(it -> possible || it.likely());
+    }
+
+    /** Describes what the output reveals if unknown code has copied values; empty for nothing. */
+    Optional<String> assumption() {
+        return Stream.concat(
+                        Disclosure.of(labels, sink).stream().map(Disclosure::problem),
+                        keyOrigins(sink)
+                                .map(it ->
+                                        "may contain the subject key '"
+                                                + it.field().name()
+                                                + "', which unanalyzed code receives"))
+                .findFirst();
+    }
+
+    private Stream<ColumnOrigin> keyOrigins(Node node) {
+        return labels.flow().output(node).fields().stream()
+                .flatMap(it -> labels.keys(node, it.name()).stream());
     }
 
     private boolean mayBeKey(ColumnOrigin origin) {
@@ -90,8 +108,8 @@ record OutputColumns(ColumnLabels labels, Node sink) {
     }
 
     private Stream<ColumnOrigin> moved(Node node, Node.Source source) {
-        return origins(node)
-                .filter(it -> it.has(Change.MOVED) && it.unmasked() && from(source, it));
+        return Stream.concat(origins(node).filter(ColumnOrigin::unmasked), keyOrigins(node))
+                .filter(it -> it.has(Change.MOVED) && from(source, it));
     }
 
     private boolean from(Node.Source source, ColumnOrigin origin) {

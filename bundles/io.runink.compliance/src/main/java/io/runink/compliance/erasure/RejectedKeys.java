@@ -1,10 +1,12 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.compliance.file.JsonRow;
+import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.service.preview.RowSearch;
@@ -85,15 +87,19 @@ final class RejectedKeys {
     /** A step rejects rows of its input or of its output, so a name may mean two columns. */
     private void trace(ColumnLabels labels, String step, Columns found) {
         Map<String, List<ColumnOrigin>> origins = new HashMap<>();
-        labels.flow().node(step).filter(it -> !(it instanceof Node.Dlq)).stream()
-                .flatMap(it -> Stream.concat(Stream.of(it), labels.flow().inputs(it).stream()))
-                .forEach(node ->
-                        labels.flow()
-                                .output(node)
-                                .fields()
-                                .forEach(it ->
-                                        origins.computeIfAbsent(it.name(), _ -> new ArrayList<>())
-                                                .addAll(labels.origins(node, it.name()))));
+        List<Node> sides =
+                labels.flow().node(step).filter(it -> !(it instanceof Node.Dlq)).stream()
+                        .flatMap(it ->
+                                Stream.concat(Stream.of(it), labels.flow().inputs(it).stream()))
+                        .toList();
+        sides.forEach(node ->
+                labels.flow()
+                        .output(node)
+                        .fields()
+                        .forEach(it ->
+                                origins.computeIfAbsent(it.name(), _ -> new ArrayList<>())
+                                        .addAll(labels.origins(node, it.name()))));
+        sides.forEach(it -> found.derived.addAll(assumed(labels, it)));
         origins.forEach((column, all) -> {
             all.removeIf(it -> it.basis() != ColumnOrigin.Basis.TRACED);
             List<ColumnOrigin> keys =
@@ -107,5 +113,20 @@ final class RejectedKeys {
                 (copied ? found.keys : found.derived).add(column);
             }
         });
+    }
+
+    /** Returns the columns to which unknown code may have copied the key. */
+    private List<String> assumed(ColumnLabels labels, Node node) {
+        // A short key would also match amounts and counts.
+        boolean distinctive = folded.length() >= PersonalValues.LENGTH_MIN;
+        return labels.flow().output(node).fields().stream()
+                .map(Field::name)
+                .filter(name ->
+                        labels.keys(node, name).stream()
+                                .filter(it -> it.basis() == ColumnOrigin.Basis.ASSUMED)
+                                .anyMatch(it ->
+                                        (distinctive || it.likely())
+                                                && search.key().matches(labels, it)))
+                .toList();
     }
 }

@@ -16,9 +16,11 @@ import io.runink.compliance.cluster.ReplicatedFiles;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
+import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.compliance.pipeline.SourceFormat;
+import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
@@ -55,9 +57,18 @@ record RejectedRows(
         ServiceContext context,
         SubjectValueSearch search,
         Set<RowSearch.Found> positions,
-        RunKeys inherited) {
+        RunKeys inherited,
+        LegalHolds legalHolds) {
 
     private static final String ENDING = ".jsonl";
+
+    RejectedRows(
+            ServiceContext context,
+            SubjectValueSearch search,
+            Set<RowSearch.Found> positions,
+            VisiblePipelines all) {
+        this(context, search, positions, all.keys(context), new LegalHolds(context, all.list()));
+    }
 
     /** Erases the rows in the queues of a herd, and adds the buckets that fail to a list. */
     List<Erasure.Deleted> run(String herd, List<Erasure.Left> failed) throws IOException {
@@ -331,8 +342,8 @@ record RejectedRows(
         return wanted(run, keys).and(it -> hold(keys, it).isEmpty());
     }
 
-    private static String hold(RejectedKeys keys, JsonRow row) {
-        return keys.by().map(it -> it.hold(row.text("source"))).orElse("");
+    private String hold(RejectedKeys keys, JsonRow row) {
+        return keys.by().map(it -> legalHolds.ofRejected(it, row.text("source"))).orElse("");
     }
 
     private Predicate<JsonRow> wanted(RunRecord run, RejectedKeys keys) throws IOException {

@@ -2,17 +2,22 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.lineage.DatasetOverlap;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Searches the current content of sources.
@@ -44,14 +49,42 @@ record SourceSearch(
         return Optional.of(found);
     }
 
-    /** Records the person's rows in the sources that only earlier runs have selected. */
-    void findInOthers(VisiblePipelines pipelines) {
+    /** Records the person's rows in other sources, and returns those whose key is certain. */
+    Set<RowSearch.Found> findInOthers(VisiblePipelines pipelines) {
+        Set<RowSearch.Found> certain = new LinkedHashSet<>();
         for (OtherSource it : pipelines.others()) {
             List<Field> keys = search.key().columns(it.by().contract(it.node()));
-            if (it.selectable() && !keys.isEmpty()) {
-                var _ = find(it.by(), it.node(), keys);
+            if (it.selectable() && !keys.isEmpty() && !removed(it, keys)) {
+                find(it.by(), it.node(), keys)
+                        .filter(_ -> it.selection() == OtherSource.Selection.CERTAIN)
+                        .ifPresent(certain::addAll);
             }
         }
+        return certain;
+    }
+
+    private boolean removed(OtherSource it, List<Field> keys) {
+        return search.canRead(it.by(), it.node())
+                && result(it.by(), it.node(), keys).gaps().stream()
+                        .anyMatch(gap -> SourceFormat.partRemoved(it.node(), gap));
+    }
+
+    /**
+     * Version 1.0.0 stored positions without their part, so they are omitted for files with parts.
+     */
+    Set<RowSearch.Found> unambiguous(Collection<RowSearch.Found> stored, List<PipelineRun> runs) {
+        Set<RowSearch.Found> kept = new LinkedHashSet<>(stored);
+        for (PipelineRun by : runs) {
+            for (Node source : by.dag().nodes(Node.Source.class).toList()) {
+                if (!kept.isEmpty() && !SourceFormat.part(source).isEmpty()) {
+                    Predicate<Path> read =
+                            DatasetOverlap.matcher(by.allPartitions(context, source));
+                    kept.removeIf(it ->
+                            it.file().source().isEmpty() && read.test(Path.of(it.file().path())));
+                }
+            }
+        }
+        return kept;
     }
 
     /** Returns the person's rows in the sources of runs. Readers without a key have them too. */

@@ -9,6 +9,7 @@ import io.runink.api.run.RunReport;
 import io.runink.compliance.erasure.SubjectRows.Location;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.LegalHolds;
+import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -58,6 +59,7 @@ final class SubjectLocations {
     private final List<PersonalColumn> undeclared;
     private final LegalHolds holds;
     private final HerdLabels labels;
+    private final PassedKeys passed;
 
     /** Files that sources with {@code since} have read, each with the names of the pipelines. */
     private final Map<DatasetName, Set<String>> loaded = new HashMap<>();
@@ -67,6 +69,7 @@ final class SubjectLocations {
         this.last = pipelines.list().stream().map(it -> it.run().run()).collect(Collectors.toSet());
         this.undeclared = PersonalColumn.undeclared(context, pipelines);
         this.labels = new HerdLabels(context, pipelines);
+        this.passed = new PassedKeys(context, pipelines.versions());
         this.holds = new LegalHolds(context, pipelines.list());
     }
 
@@ -169,7 +172,8 @@ final class SubjectLocations {
     }
 
     /** Adds rows that a run rejected. */
-    void rejected(PipelineRun by, int more, String held) {
+    void rejected(PipelineRun by, Node source, int more) {
+        String held = holds.ofRejected(by, source.name());
         boolean erasable =
                 all.stream().anyMatch(it -> it.rejected() && isBy(it, by) && it.held().isEmpty());
         rejected(by, others -> others + more, erasable ? "" : held);
@@ -312,6 +316,9 @@ final class SubjectLocations {
                 PersonalColumn.of(context, by).stream()
                         .filter(it -> !it.source() && !it.masked() && it.dataset().equals(dataset))
                         .map(PersonalColumn::column);
-        return Stream.concat(declared, undeclared(by, dataset).stream()).distinct().toList();
+        return Stream.of(declared, undeclared(by, dataset).stream(), passed.undeclared(by, dataset))
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
     }
 }

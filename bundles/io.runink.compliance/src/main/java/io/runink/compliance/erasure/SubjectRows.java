@@ -137,7 +137,7 @@ final class SubjectRows {
         this.locations = new SubjectLocations(context, pipelines);
         this.sources =
                 new SourceSearch(context, search, locations, unsearched, compared, new HashMap<>());
-        this.before = Set.copyOf(before);
+        this.before = sources.unambiguous(before, pipelines.readers());
     }
 
     List<Location> locations() {
@@ -201,7 +201,7 @@ final class SubjectRows {
         all.addAll(last);
         person.requireColumns(all, pipelines.missing().isEmpty());
         pipelines.herds().forEach(it -> context.require(Action.RUN_START, it));
-        var queues = new RejectedRows(context, person, positions, pipelines.keys(context));
+        var queues = new RejectedRows(context, person, positions, pipelines);
         try {
             queues.queryOtherNodes(herd, all, gaps);
             List.of(gaps.nodes(), gaps.files()).forEach(unsearched::putAll);
@@ -215,7 +215,7 @@ final class SubjectRows {
                     }
                 }
             }
-            sources.findInOthers(pipelines);
+            positions.addAll(sources.findInOthers(pipelines));
             if (locations.all().isEmpty() && key.column().isEmpty()) {
                 all.forEach(it -> unsearched.putAll(search.inOtherColumns(it)));
             }
@@ -337,7 +337,7 @@ final class SubjectRows {
         }
         outputs.forEach((output, rows) -> {
             if (output.isEmpty()) {
-                locations.rejected(by, rows.size(), by.hold(source.name()));
+                locations.rejected(by, source, rows.size());
             } else {
                 locations.written(by, by.dag().node(output), rows);
             }

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.SubjectScope;
@@ -257,7 +258,14 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                         chosen,
                         code.formatted(values.toArray()),
                         format.options());
-        return context.need(RowScan.class).scan(context.caller(), scan).values();
+        try {
+            return context.need(RowScan.class).scan(context.caller(), scan).values();
+        } catch (RuninkException e) {
+            if (SourceFormat.partRemoved(read.source(), e.problems().getFirst().code())) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     private static String literals(List<String> digests) {

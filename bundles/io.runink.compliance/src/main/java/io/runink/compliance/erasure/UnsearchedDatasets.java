@@ -1,12 +1,17 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.context.ServiceContext;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +41,33 @@ record UnsearchedDatasets(
                                     Boolean::logicalAnd));
         }
         unsearched.keySet().removeIf(it -> excluded.getOrDefault(it, false));
+        runs.forEach(by -> by.dag().nodes(Node.Sink.class).forEach(it -> addDirectories(by, it)));
         LegalHolds holds = new LegalHolds(context, pipelines.list());
         runs.forEach(by -> by.ends().forEach(it -> addCondition(by, it, holds)));
+    }
+
+    /** An erasure removes rows, but not a partition directory that is named after the person. */
+    private void addDirectories(PipelineRun by, Node.Sink sink) {
+        DatasetName dataset = by.dataset(context, sink);
+        for (String column : sink.options().getOrDefault("partition", List.of())) {
+            ColumnLabels labels = by.columns(context);
+            String name = "/" + column + "=" + key.value() + "/";
+            if (dataset.local()
+                    && labels.keys(sink, column).stream()
+                            .anyMatch(it -> it.likely() && key.matches(labels, it))
+                    && DatasetFiles.of(Path.of(dataset.name(), "**")).stream()
+                            .anyMatch(it -> decoded(it).contains(name))) {
+                unsearched.put(
+                        dataset.uri(),
+                        "the name of its directory '" + column + "=KEY' has the key; delete it");
+            }
+        }
+    }
+
+    private static String decoded(Path file) {
+        String escaped =
+                file.toString().replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
+        return URLDecoder.decode(escaped, StandardCharsets.UTF_8);
     }
 
     private void addCondition(PipelineRun by, Node node, LegalHolds holds) {

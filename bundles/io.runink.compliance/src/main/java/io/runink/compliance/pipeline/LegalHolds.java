@@ -148,6 +148,24 @@ public final class LegalHolds {
                 .map(DatasetName::of);
     }
 
+    /** Returns the reason for the hold on the rows that a run rejected from a source; or empty. */
+    public String ofRejected(PipelineRun by, String source) {
+        return by.dag()
+                .nodes(Node.Source.class)
+                .filter(it -> it.name().equals(source))
+                .flatMap(node ->
+                        Stream.concat(
+                                Stream.of(PipelineRun.label(by.contract(node), "legalHold")),
+                                holds.stream()
+                                        .filter(it ->
+                                                DatasetOverlap.contains(
+                                                        it.uri(), by.absolute(context, node)))
+                                        .map(Hold::reason)))
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     /**
      * Returns the reason for the hold on rows of a source or sink; empty if there is none. An
      * output also keeps the hold with which it was written.

@@ -91,7 +91,7 @@ public record OtherSource(PipelineRun by, Node.Source node, Selection selection)
 
     private static List<String> place(ServiceContext context, PipelineRun by, Node source) {
         return List.of(
-                by.run().herd(), by.allPartitions(context, source), DatasetLabel.part(source));
+                by.run().herd(), by.allPartitions(context, source), SourceFormat.part(source));
     }
 
     private static Selection selection(

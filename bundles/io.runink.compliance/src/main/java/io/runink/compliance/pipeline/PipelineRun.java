@@ -113,15 +113,6 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
                 .findFirst();
     }
 
-    /** Returns the legal hold of a source's contract, which covers its rejected rows; or empty. */
-    public String hold(String source) {
-        return dag.nodes(Node.Source.class)
-                .filter(it -> it.name().equals(source))
-                .map(it -> label(contract(it), "legalHold"))
-                .findFirst()
-                .orElse("");
-    }
-
     /** The personal columns of a contract. */
     public static List<Field> personal(Contract contract) {
         return contract.fields().stream().filter(ColumnMarks::personal).toList();

@@ -29,6 +29,15 @@ public record SourceFormat(Node.Source source, Contract contract) {
                     "encoding",
                     "blanks");
 
+    /** The errors of the workbook, SQLite and DuckDB connectors for a missing sheet or table. */
+    private static final List<String> NO_PART =
+            List.of("RNK-EXCEL-002", "RNK-SQLITE-002", "RNK-DUCKFILE-002");
+
+    /** Returns whether a failure, which ends with its code, means that a part has been removed. */
+    public static boolean partRemoved(Node source, String failure) {
+        return !DatasetLabel.part(source).isEmpty() && NO_PART.stream().anyMatch(failure::endsWith);
+    }
+
     /** Identifies the sheet, table or other part that a source reads; empty for a whole file. */
     public static String part(Node source) {
         return (DatasetLabel.part(source) + " " + ColumnLayout.of(source).range())

@@ -69,7 +69,10 @@ final class SourceValues {
         this.context = context;
         all.list().forEach(it -> add(it, true));
         // The values of a file that was deleted since are unknown, like those of deleted rows.
-        all.readers().stream().filter(this::hasInputs).forEach(it -> add(it, false));
+        all.earlier().stream().filter(this::hasInputs).forEach(it -> add(it, false));
+        all.others().stream()
+                .filter(it -> it.selectable() && exists(it.by().dataset(context, it.node())))
+                .forEach(it -> add(it.by(), it.node(), false));
         addUnfinished(herd);
         Coverage coverage = new Coverage(scope);
         readable.forEach((uri, parts) -> {
@@ -116,23 +119,24 @@ final class SourceValues {
     }
 
     private void add(PipelineRun by, boolean current) {
-        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
-            DatasetName dataset = by.dataset(context, source);
-            if (PipelineRun.personal(by.contract(source)).isEmpty()) {
-                if (!EarlierRuns.personal(by.contract(source))
-                        && RunInputs.hasPersons(by, source)) {
-                    unsearched.put(dataset.uri(), "a step produces its personal values");
-                }
-            } else if (!dataset.local()) {
-                scope.put(dataset.uri(), "its values are in an external system");
-            } else {
-                add(dataset.uri(), new PersonalFiles(by, source, dataset.name(), current));
-                EarlierRuns.otherPartitions(context, by, source)
-                        .ifPresent(it ->
-                                add(
-                                        "file://" + it,
-                                        new PersonalFiles(by, source, it.toString(), false)));
+        by.dag().nodes(Node.Source.class).forEach(it -> add(by, it, current));
+    }
+
+    private void add(PipelineRun by, Node.Source source, boolean current) {
+        DatasetName dataset = by.dataset(context, source);
+        if (PipelineRun.personal(by.contract(source)).isEmpty()) {
+            if (!EarlierRuns.personal(by.contract(source)) && RunInputs.hasPersons(by, source)) {
+                unsearched.put(dataset.uri(), "a step produces its personal values");
             }
+        } else if (!dataset.local()) {
+            scope.put(dataset.uri(), "its values are in an external system");
+        } else {
+            add(dataset.uri(), new PersonalFiles(by, source, dataset.name(), current));
+            EarlierRuns.otherPartitions(context, by, source)
+                    .ifPresent(it ->
+                            add(
+                                    "file://" + it,
+                                    new PersonalFiles(by, source, it.toString(), false)));
         }
     }
 
@@ -161,10 +165,19 @@ final class SourceValues {
             found.values().stream()
                     .map(line -> line.split(" ", 2))
                     .forEach(parts -> values.columns().put(parts[0], parts[1]));
+            // A run skips title rows by the names in its contract, which a scan does not have.
+            if (found.values().isEmpty()
+                    && it.by.scheme(it.source).equals("xlsx")
+                    && !format.options().containsKey("range")) {
+                unsearched.put(uri, "no values were found; if the sheet has a title, add 'range'");
+            }
             return found.complete();
         } catch (RuninkException e) {
             if (it.current) {
                 throw e;
+            }
+            if (SourceFormat.partRemoved(it.source, e.problems().getFirst().code())) {
+                return true;
             }
             // Only the code is reported: the message may quote a file.
             unsearched.put(uri, "reading it failed with " + e.problems().getFirst().code());
@@ -176,6 +189,10 @@ final class SourceValues {
         return by.dag()
                 .nodes(Node.Source.class)
                 .map(it -> by.dataset(context, it))
-                .anyMatch(it -> !it.local() || !DatasetFiles.of(Path.of(it.name())).isEmpty());
+                .anyMatch(SourceValues::exists);
+    }
+
+    private static boolean exists(DatasetName dataset) {
+        return !dataset.local() || !DatasetFiles.of(Path.of(dataset.name())).isEmpty();
     }
 }

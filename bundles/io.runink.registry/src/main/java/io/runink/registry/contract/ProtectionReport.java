@@ -89,6 +89,7 @@ public final class ProtectionReport {
                     case WEAK_MASK -> "the mask is too weak";
                     case EQUAL_COLUMN -> "a join equates the two columns";
                     case FILE_NAME -> "the values are in directory names";
+                    case COMPUTED_FILE_NAME -> "the values may be in directory names";
                     case DATASET_LABEL, REJECTED_ROWS ->
                             "another contract protects the source's column";
                     case UNKNOWN_CODE ->
