@@ -227,6 +227,7 @@ final class SubjectKeysIT extends HerdWithPeople {
 
     @Test
     void aDirectoryWhoseNameIsComputedFromAKeyIsReported() throws IOException {
+        herd.runi().write("people.csv", "id,email,note\nC-10042,ada@example.com,\n");
         String steps =
                 """
                 @step("mask")
@@ -236,7 +237,8 @@ final class SubjectKeysIT extends HerdWithPeople {
 
         assertThat(run("buckets", PEOPLE + steps))
                 .contains("RNK-CLI-037", "may put the subject key");
-        assertThat(herd.run("compliance", "find", "42").exits(1).out()).contains("'bucket=KEY'");
+        assertThat(herd.run("compliance", "find", "C-10042").exits(1).out())
+                .contains("'bucket=KEY'");
     }
 
     @Test

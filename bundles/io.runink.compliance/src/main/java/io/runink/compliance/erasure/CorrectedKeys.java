@@ -119,7 +119,7 @@ record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String>
         for (Node.Sink sink : by.remainingSinks(context)) {
             if (by.upstream(sink).contains(source)
                     && by.remains(context, sink)
-                    && new OutputColumns(by.columns(context), sink).keys(key, by.dag()).isEmpty()) {
+                    && OutputColumns.of(context, by, sink).keys(key, by.dag()).isEmpty()) {
                 List<Path> written =
                         context.need(RowTracking.class)
                                 .track(context.caller(), by.run(), by.dag())

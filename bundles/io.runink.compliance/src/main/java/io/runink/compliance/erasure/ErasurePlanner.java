@@ -126,7 +126,7 @@ public record ErasurePlanner(ServiceContext context) {
         return by != null
                         && location.node() instanceof Node.Sink sink
                         && location.clear().isEmpty()
-                        && !new OutputColumns(by.columns(context), sink).identify(distrustsCode(by))
+                        && !OutputColumns.of(context, by, sink).identify()
                 ? TargetState.PSEUDONYMISED
                 : TargetState.ERASABLE;
     }
@@ -138,17 +138,12 @@ public record ErasurePlanner(ServiceContext context) {
             if (by != null
                     && location.node() instanceof Node.Sink sink
                     && state(location) == TargetState.PSEUDONYMISED) {
-                new OutputColumns(by.columns(context), sink)
+                OutputColumns.of(context, by, sink)
                         .assumption()
                         .ifPresent(it -> assumed.putIfAbsent(location.dataset().uri(), "it " + it));
             }
         }
         return assumed;
-    }
-
-    private boolean distrustsCode(PipelineRun by) {
-        Herd herd = context.need(Barn.class).image().herds().get(by.run().herd());
-        return herd != null && herd.approvesPossibleExposures();
     }
 
     /** Plans the erasure, and stores a request for it if the query says so. */

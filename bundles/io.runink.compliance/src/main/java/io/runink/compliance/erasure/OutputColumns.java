@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
@@ -10,21 +11,30 @@ import io.runink.api.flow.ColumnOrigin.Basis;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.flow.SubjectScope;
+import io.runink.api.herd.Herd;
+import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.service.context.ServiceContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the columns of an output reveal about the persons in its rows. */
-record OutputColumns(ColumnLabels labels, Node sink) {
+/**
+ * What the columns of an output reveal about the persons in its rows.
+ *
+ * @param possible whether the disclosures that are only possible count
+ */
+record OutputColumns(ColumnLabels labels, Node sink, boolean possible) {
 
-    /**
-     * Returns whether a subject key is unmasked, or another column reveals a person.
-     *
-     * @param possible whether the disclosures that are only possible count
-     */
-    boolean identify(boolean possible) {
+    static OutputColumns of(ServiceContext context, PipelineRun by, Node sink) {
+        Herd herd = context.need(Barn.class).image().herds().get(by.run().herd());
+        return new OutputColumns(
+                by.columns(context), sink, herd != null && herd.approvesPossibleExposures());
+    }
+
+    /** Returns whether a subject key is unmasked, or another column reveals a person. */
+    boolean identify() {
         return Disclosure.of(labels, sink).stream()
                         .anyMatch(it -> possible || !it.kind().possible())
                 || origins(sink).anyMatch(it -> it.unmasked() && mayBeKey(it))
@@ -108,7 +118,9 @@ record OutputColumns(ColumnLabels labels, Node sink) {
     }
 
     private Stream<ColumnOrigin> moved(Node node, Node.Source source) {
-        return Stream.concat(origins(node).filter(ColumnOrigin::unmasked), keyOrigins(node))
+        return Stream.concat(
+                        origins(node).filter(ColumnOrigin::unmasked),
+                        keyOrigins(node).filter(it -> possible || it.likely()))
                 .filter(it -> it.has(Change.MOVED) && from(source, it));
     }
 

@@ -28,8 +28,9 @@ final class RejectedKeys {
      *
      * @param keys have the key unchanged
      * @param derived are computed from it, so they may equal the key of another person
+     * @param assumed may have received it from unknown code
      */
-    private record Columns(Set<String> keys, Set<String> derived) {}
+    private record Columns(Set<String> keys, Set<String> derived, Set<String> assumed) {}
 
     private final SubjectValueSearch search;
     private final String folded;
@@ -62,9 +63,13 @@ final class RejectedKeys {
     boolean mayHave(JsonRow row) {
         JsonRow values = row.member("record");
 
+        // A row that has a key column describes the person in that column.
+        boolean keyless = columns(row).keys.stream().allMatch(it -> values.text(it).isEmpty());
         return search.resembles(values, columns(row).keys)
                 || RowSearch.foldCase(values.text("raw")).contains(folded)
-                || columns(row).derived.stream()
+                || Stream.concat(
+                                columns(row).derived.stream(),
+                                columns(row).assumed.stream().filter(_ -> keyless))
                         .anyMatch(it -> word.matcher(RowSearch.foldCase(values.text(it))).find());
     }
 
@@ -74,7 +79,7 @@ final class RejectedKeys {
     }
 
     private Columns columns(List<String> nodes) {
-        Columns columns = new Columns(new HashSet<>(), new HashSet<>());
+        Columns columns = new Columns(new HashSet<>(), new HashSet<>(), new HashSet<>());
         for (String node : nodes) {
             columns.keys.addAll(
                     by.map(it -> SubjectValueSearch.keyColumns(search.key(), it.dag(), node))
@@ -99,7 +104,7 @@ final class RejectedKeys {
                         .forEach(it ->
                                 origins.computeIfAbsent(it.name(), _ -> new ArrayList<>())
                                         .addAll(labels.origins(node, it.name()))));
-        sides.forEach(it -> found.derived.addAll(assumed(labels, it)));
+        sides.forEach(it -> found.assumed.addAll(assumed(labels, it)));
         origins.forEach((column, all) -> {
             all.removeIf(it -> it.basis() != ColumnOrigin.Basis.TRACED);
             List<ColumnOrigin> keys =

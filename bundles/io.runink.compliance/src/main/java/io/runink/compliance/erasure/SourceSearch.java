@@ -66,7 +66,7 @@ record SourceSearch(
     private boolean removed(OtherSource it, List<Field> keys) {
         return search.canRead(it.by(), it.node())
                 && result(it.by(), it.node(), keys).gaps().stream()
-                        .anyMatch(gap -> SourceFormat.partRemoved(it.node(), gap));
+                        .anyMatch(gap -> SourceFormat.partRemoved(it.by(), it.node(), gap));
     }
 
     /**

@@ -261,7 +261,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         try {
             return context.need(RowScan.class).scan(context.caller(), scan).values();
         } catch (RuninkException e) {
-            if (SourceFormat.partRemoved(read.source(), e.problems().getFirst().code())) {
+            if (SourceFormat.partRemoved(by, read.source(), e.problems().getFirst().code())) {
                 return List.of();
             }
             throw e;

@@ -3,7 +3,9 @@ package io.runink.compliance.erasure;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
@@ -41,22 +43,28 @@ record UnsearchedDatasets(
                                     Boolean::logicalAnd));
         }
         unsearched.keySet().removeIf(it -> excluded.getOrDefault(it, false));
-        runs.forEach(by -> by.dag().nodes(Node.Sink.class).forEach(it -> addDirectories(by, it)));
         LegalHolds holds = new LegalHolds(context, pipelines.list());
+        runs.forEach(
+                by -> by.dag().nodes(Node.Sink.class).forEach(it -> addDirectories(by, it, holds)));
         runs.forEach(by -> by.ends().forEach(it -> addCondition(by, it, holds)));
     }
 
     /** An erasure removes rows, but not a partition directory that is named after the person. */
-    private void addDirectories(PipelineRun by, Node.Sink sink) {
+    private void addDirectories(PipelineRun by, Node.Sink sink, LegalHolds holds) {
+        // A short key can equal a computed value of many persons, such as a hash bucket.
+        boolean distinctive = key.value().length() >= PersonalValues.LENGTH_MIN;
         DatasetName dataset = by.dataset(context, sink);
         for (String column : sink.options().getOrDefault("partition", List.of())) {
             ColumnLabels labels = by.columns(context);
             String name = "/" + column + "=" + key.value() + "/";
             if (dataset.local()
                     && labels.keys(sink, column).stream()
-                            .anyMatch(it -> it.likely() && key.matches(labels, it))
+                            .anyMatch(it ->
+                                    (distinctive || !it.has(Change.COMPUTED))
+                                            && key.matches(labels, it))
                     && DatasetFiles.of(Path.of(dataset.name(), "**")).stream()
-                            .anyMatch(it -> decoded(it).contains(name))) {
+                            .filter(it -> decoded(it).contains(name))
+                            .anyMatch(it -> holds.reason(by, sink, DatasetName.of(it)).isEmpty())) {
                 unsearched.put(
                         dataset.uri(),
                         "the name of its directory '" + column + "=KEY' has the key; delete it");

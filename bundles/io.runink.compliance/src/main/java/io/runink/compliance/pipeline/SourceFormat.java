@@ -34,8 +34,12 @@ public record SourceFormat(Node.Source source, Contract contract) {
             List.of("RNK-EXCEL-002", "RNK-SQLITE-002", "RNK-DUCKFILE-002");
 
     /** Returns whether a failure, which ends with its code, means that a part has been removed. */
-    public static boolean partRemoved(Node source, String failure) {
-        return !DatasetLabel.part(source).isEmpty() && NO_PART.stream().anyMatch(failure::endsWith);
+    public static boolean partRemoved(PipelineRun by, Node source, String failure) {
+        // Other files of a pattern or directory may still have the part.
+        boolean oneFile = by.uris(source).matches("[^*?\\[{]*\\.\\w+");
+        return oneFile
+                && !DatasetLabel.part(source).isEmpty()
+                && NO_PART.stream().anyMatch(failure::endsWith);
     }
 
     /** Identifies the sheet, table or other part that a source reads; empty for a whole file. */

@@ -176,7 +176,7 @@ final class SourceValues {
             if (it.current) {
                 throw e;
             }
-            if (SourceFormat.partRemoved(it.source, e.problems().getFirst().code())) {
+            if (SourceFormat.partRemoved(it.by, it.source, e.problems().getFirst().code())) {
                 return true;
             }
             // Only the code is reported: the message may quote a file.
