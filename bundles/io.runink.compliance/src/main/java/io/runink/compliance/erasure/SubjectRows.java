@@ -248,10 +248,7 @@ final class SubjectRows {
             }
             found.addAll(corrected.of(by, source, inputs.files(by, source)));
             found.addAll(locations.written());
-            positions.addAll(found);
-            // Other sources may have found rows in the same part of a file.
-            String part = SourceFormat.part(source);
-            positions.stream().filter(it -> it.file().source().equals(part)).forEach(found::add);
+            exchangePositions(source, found);
             if (inputs.include(by, source, found)) {
                 withPerson.add(source);
             }
@@ -292,6 +289,13 @@ final class SubjectRows {
                 searchOutput(by, sink, "it may contain keys that are not in its sources");
             }
         }
+    }
+
+    /** Other sources may have found rows in the same part of a file. */
+    private void exchangePositions(Node source, Set<RowSearch.Found> found) {
+        String part = SourceFormat.part(source);
+        positions.addAll(found);
+        positions.stream().filter(it -> it.file().source().equals(part)).forEach(found::add);
     }
 
     /**
