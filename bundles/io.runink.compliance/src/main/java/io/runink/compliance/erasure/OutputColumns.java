@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the columns of an output reveal about the persons in its rows.
+ * Determines what the columns of an output reveal about the persons in its rows.
  *
  * @param possible whether the disclosures that are only possible count
  */
