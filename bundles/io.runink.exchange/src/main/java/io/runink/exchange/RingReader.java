@@ -42,6 +42,9 @@ final class RingReader implements EdgeReader {
     /** The total number of batches, or -1 until the producer ends the stream. */
     private long total = -1;
 
+    /** Whether the next messages on the socket are the chunks of a large row. */
+    private boolean rowAnnounced;
+
     RingReader(Schema schema, EdgeSocket socket, BufferAllocator allocator) {
         this.allocator = allocator;
         this.rows = VectorSchemaRoot.create(schema, allocator);
@@ -132,16 +135,17 @@ final class RingReader implements EdgeReader {
 
     /** Receives the buffers of a large row in chunks. */
     private void receive(long bytes) throws IOException {
-        long[] message = null;
-        while (message == null || message[0] == RingControlChannel.WAKE) {
-            message = channel.receive();
+        while (!rowAnnounced) {
+            long[] message = channel.receive();
             if (message == null) {
                 await();
+            } else if (message[0] == RingControlChannel.ROW) {
+                rowAnnounced = true;
+            } else if (message[0] != RingControlChannel.WAKE) {
+                throw BatchValidator.malformed("a message of kind '" + message[0] + "'", "a row");
             }
         }
-        if (message[0] != RingControlChannel.ROW) {
-            throw BatchValidator.malformed("a message of kind '" + message[0] + "'", "a row");
-        }
+        rowAnnounced = false;
         try (ArrowBuf body = allocator.buffer(Math.max(1, bytes))) {
             for (int i = 0; i < layout.buffers(); i++) {
                 receive(body, layout.offset(i), layout.length(i));
@@ -174,6 +178,9 @@ final class RingReader implements EdgeReader {
             channel.receiveHandshake().ifPresent(this::handshake);
             return;
         }
+        if (rowAnnounced) {
+            throw BatchValidator.malformed("a row without an entry in the ring", "the entry first");
+        }
         long[] message = channel.receive();
         if (message == null) {
             RingLayout.store(page.segment(), RingLayout.WAITING, 1);
@@ -181,6 +188,9 @@ final class RingReader implements EdgeReader {
                 channel.awaitMessage();
             }
             RingLayout.store(page.segment(), RingLayout.WAITING, 0);
+        } else if (message[0] == RingControlChannel.ROW) {
+            // The producer published the row after this reader had found the ring empty.
+            rowAnnounced = true;
         } else if (message[0] != RingControlChannel.WAKE) {
             endOfStream(message);
         }

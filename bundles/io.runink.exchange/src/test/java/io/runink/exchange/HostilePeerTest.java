@@ -314,6 +314,15 @@ final class HostilePeerTest {
     }
 
     @Test
+    void rowThatIsNotInTheRingIsRefused() throws IOException {
+        share(ring.descriptor(), RingLayout.VERSION, SLOT);
+        good();
+        say(List.of(), RingControlChannel.ROW);
+        say(List.of(), RingControlChannel.END, 1);
+        refused("RNK-EXCHANGE-002");
+    }
+
+    @Test
     void rowInPiecesThatIsTooLongOrBreaksOff() throws IOException {
         share(ring.descriptor(), RingLayout.VERSION, SLOT);
         good();

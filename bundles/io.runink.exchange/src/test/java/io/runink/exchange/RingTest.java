@@ -228,6 +228,37 @@ final class RingTest {
         assertThat(numbers).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 0L, 1L);
     }
 
+    /** Each letter is a batch that is small (s) or too large for a slot (L). */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "s", "L", "ss", "sL", "Ls", "LL"})
+    void batchesMayArriveBetweenTheChecksOfTheRingAndTheSocket(String batches) throws Exception {
+        StringBuilder received = new StringBuilder();
+        try (VectorSchemaRoot rows = VectorSchemaRoot.create(TEXT, allocator);
+                EdgeWriter writer = exchange.writer(rows, ends[0], 8192);
+                EdgeReader reader = exchange.reader(TEXT, ends[1], allocator)) {
+            TestBatches.fill(rows, 0, 1);
+            writer.write();
+            assertThat(reader.next()).isTrue();
+            Side rest =
+                    () -> {
+                        for (char size : batches.toCharArray()) {
+                            rows.allocateNew();
+                            ((VarCharVector) rows.getVector(0))
+                                    .setSafe(0, filled(size == 'L' ? 9_000 : 5, 0));
+                            rows.setRowCount(1);
+                            writer.write();
+                        }
+                        writer.end();
+                    };
+            ends[1].beforeNextUse(() -> start(rest).join());
+            while (reader.next()) {
+                int length = ((VarCharVector) reader.rows().getVector(0)).getValueLength(0);
+                received.append(length == 9_000 ? 'L' : 's');
+            }
+        }
+        assertThat(received).hasToString(batches);
+    }
+
     private static byte[] filled(int length, int value) {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) ('a' + value));

@@ -12,6 +12,7 @@ final class TestSocket implements EdgeSocket {
 
     private final int descriptor;
     private boolean closed;
+    private Runnable beforeUse = () -> {};
 
     TestSocket(int descriptor) {
         this.descriptor = descriptor;
@@ -23,8 +24,18 @@ final class TestSocket implements EdgeSocket {
         return new TestSocket[] {new TestSocket(ends[0]), new TestSocket(ends[1])};
     }
 
+    /** Runs an action once, just before the next system call on this socket. */
+    void beforeNextUse(Runnable action) {
+        beforeUse =
+                () -> {
+                    beforeUse = () -> {};
+                    action.run();
+                };
+    }
+
     @Override
     public int descriptor() {
+        beforeUse.run();
         return descriptor;
     }
 
