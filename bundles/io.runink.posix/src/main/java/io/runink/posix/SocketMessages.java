@@ -130,7 +130,19 @@ final class SocketMessages {
         };
     }
 
+    /**
+     * Linux checks the queue of a SOCK_SEQPACKET socket before its shutdown flag, and not under one
+     * lock. If the peer sends a message and closes in between, the end of the stream is reported
+     * before that message. Only a second call is conclusive.
+     */
     static Optional<Received> receive(int fd, int messageBytesMax) {
+        Optional<Received> first = receiveOnce(fd, messageBytesMax);
+        return first.isEmpty() && Posix.awaitReadable(fd, 0)
+                ? receiveOnce(fd, messageBytesMax)
+                : first;
+    }
+
+    private static Optional<Received> receiveOnce(int fd, int messageBytesMax) {
         try (Arena arena = Arena.ofConfined()) {
             // Allocate before blocking, since work after the call adds to the latency.
             Header header = new Header(arena, control(DESCRIPTORS_MAX));
@@ -187,7 +199,13 @@ final class SocketMessages {
         return sent >= 0;
     }
 
+    /** Confirms the end of the stream, like {@link #receive(int, int)}. */
     static int receiveNow(int fd, MemorySegment into) {
+        int first = receiveOnceNow(fd, into);
+        return first == 0 ? Math.max(0, receiveOnceNow(fd, into)) : first;
+    }
+
+    private static int receiveOnceNow(int fd, MemorySegment into) {
         int flags = MSG_DONTWAIT | MSG_TRUNC;
         int got = Libc.RECV.call(fd, into.address(), into.byteSize(), flags);
         for (int resets = 0; got == -Errno.EINTR || got == -Errno.ECONNRESET; ) {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +17,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +42,32 @@ final class SocketMessagesTest {
 
         assertThat(Posix.receive(ends[1], 10).orElseThrow().message()).asString().isEqualTo("one");
         assertThat(Posix.receive(ends[1], 10).orElseThrow().message()).asString().isEqualTo("two");
+    }
+
+    @Test
+    void aMessageThatIsSentJustBeforeAShutdownPrecedesTheEnd() {
+        MemorySegment room = Arena.ofAuto().allocate(8);
+        try (ExecutorService peer = Executors.newSingleThreadExecutor()) {
+            for (int trial = 0; trial < 500; trial++) {
+                int[] pair = Posix.datagramPair();
+                CompletableFuture<Void> sent =
+                        CompletableFuture.runAsync(
+                                () -> {
+                                    Posix.send(pair[0], new byte[1], List.of(), 1000);
+                                    Posix.close(pair[0]);
+                                },
+                                peer);
+                int bytes;
+                do {
+                    bytes = Posix.receiveNow(pair[1], room);
+                } while (bytes < 0 && !sent.isCompletedExceptionally());
+                sent.join();
+
+                assertThat(bytes).isOne();
+                assertThat(Posix.receiveNow(pair[1], room)).isZero();
+                Posix.close(pair[1]);
+            }
+        }
     }
 
     @Test
