@@ -90,9 +90,13 @@ public final class Suppressions {
             }
             by.dag().nodes(Node.Source.class).forEach(it -> sources.addAll(keys(person, by, it)));
         }
-        all.others().stream()
-                .filter(it -> it.selection() == OtherSource.Selection.CERTAIN)
-                .forEach(it -> sources.addAll(keys(person, it.by(), it.node())));
+        Set<DatasetKey> uncertain = new HashSet<>();
+        for (OtherSource it : all.others()) {
+            if (it.selectable()) {
+                (it.selection() == OtherSource.Selection.CERTAIN ? sources : uncertain)
+                        .addAll(keys(person, it.by(), it.node()));
+            }
+        }
         for (PipelineRun by : all.versions()) {
             ColumnLabels labels = by.columns(context);
             for (Node end : by.ends().filter(it -> !labels.held(it).isEmpty()).toList()) {
@@ -100,7 +104,7 @@ public final class Suppressions {
             }
         }
         Set<String> held = new LegalHolds(context, all.list()).names(all.list());
-        return new ErasureScope(person.scope(), compared, sources, held, holders);
+        return new ErasureScope(person.scope(), compared, sources, uncertain, held, holders);
     }
 
     private List<DatasetKey> keys(SubjectKey person, PipelineRun by, Node.Source source) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The columns and outputs to which the digests of an erased person apply. It is fixed when the
@@ -29,6 +30,8 @@ import java.util.function.Predicate;
  *
  * @param compared the {@link #name}s of the columns that the erasure compared
  * @param sources the same columns in their datasets, which bind every contract that reads them
+ * @param uncertain like {@code sources}, but they may have been declared by mistake, so their
+ *     matches are only reported
  * @param heldDatasets the lineage names of the tables and files that were under legal hold. A
  *     pipeline that writes one does not know of a hold that only its readers declare
  * @param holders the absolute URIs of the sources and sinks that had a legal hold, or {@link
@@ -38,6 +41,7 @@ public record ErasureScope(
         SubjectScope columns,
         Set<String> compared,
         Set<DatasetKey> sources,
+        Set<DatasetKey> uncertain,
         Set<String> heldDatasets,
         Set<String> holders) {
 
@@ -56,7 +60,13 @@ public record ErasureScope(
      */
     List<Field> keys(Node node, Contract contract, String uri) {
         Set<Field> keys = new HashSet<>(columns.columns(contract));
-        keys.addAll(read(node, contract, uri, keys, it -> it.covers(node, contract, uri)));
+        keys.addAll(
+                read(
+                        node,
+                        contract,
+                        uri,
+                        keys,
+                        it -> sources.contains(it) && it.covers(node, contract, uri)));
         return contract.fields().stream()
                 .filter(it -> keys.contains(it) || compared.contains(name(contract, it)))
                 .toList();
@@ -65,6 +75,10 @@ public record ErasureScope(
     /** Returns the further columns of a source that identify the person in some of its rows. */
     List<Field> uncertainKeys(Node node, Contract contract, String uri) {
         return read(node, contract, uri, keys(node, contract, uri), it -> it.reaches(node, uri));
+    }
+
+    Stream<DatasetKey> datasetKeys() {
+        return Stream.concat(sources.stream(), uncertain.stream());
     }
 
     /** Skips the known columns, because comparing URIs may list directories. */
@@ -78,7 +92,7 @@ public record ErasureScope(
             return List.of();
         }
         Map<String, List<Field>> readers = DatasetLabel.readers(contract);
-        return sources.stream()
+        return datasetKeys()
                 .filter(it -> !known.containsAll(readers.getOrDefault(it.column(), List.of())))
                 .filter(applies)
                 .flatMap(it -> readers.getOrDefault(it.column(), List.of()).stream())
@@ -121,9 +135,14 @@ public record ErasureScope(
                 out.writeUTF(name);
             }
         }
-        out.writeInt(sources.size());
+        write(out, sources);
+        write(out, uncertain);
+    }
+
+    private static void write(DataOutputStream out, Set<DatasetKey> keys) throws IOException {
+        out.writeInt(keys.size());
         for (DatasetKey it :
-                sources.stream().sorted(Comparator.comparing(DatasetKey::toString)).toList()) {
+                keys.stream().sorted(Comparator.comparing(DatasetKey::toString)).toList()) {
             for (String text :
                     List.of(
                             it.uri(),
@@ -140,16 +159,22 @@ public record ErasureScope(
 
     /**
      * Reads a scope. Version 1 of the format has neither holders nor sources, and version 2 has no
-     * layouts.
+     * layouts or uncertain keys.
      */
     static ErasureScope read(DataInputStream in, int version) throws IOException {
         SubjectScope columns = new SubjectScope(in.readUTF(), names(in), names(in));
         Set<String> compared = names(in);
         Set<String> heldDatasets = names(in);
         Set<String> holders = version == 1 ? Set.of(ANY_HOLDER) : names(in);
-        Set<DatasetKey> sources = new HashSet<>();
-        for (int i = version == 1 ? 0 : in.readInt(); i > 0; i--) {
-            sources.add(
+        Set<DatasetKey> sources = version == 1 ? Set.of() : readKeys(in, version);
+        Set<DatasetKey> uncertain = version <= 2 ? Set.of() : readKeys(in, version);
+        return new ErasureScope(columns, compared, sources, uncertain, heldDatasets, holders);
+    }
+
+    private static Set<DatasetKey> readKeys(DataInputStream in, int version) throws IOException {
+        Set<DatasetKey> keys = new HashSet<>();
+        for (int i = in.readInt(); i > 0; i--) {
+            keys.add(
                     new DatasetKey(
                             in.readUTF(),
                             in.readUTF(),
@@ -159,7 +184,7 @@ public record ErasureScope(
                             in.readUTF(),
                             ColumnLayout.parse(version == 2 ? "" : in.readUTF())));
         }
-        return new ErasureScope(columns, compared, sources, heldDatasets, holders);
+        return keys;
     }
 
     private static Set<String> names(DataInputStream in) throws IOException {

@@ -45,7 +45,7 @@ final class UnreadKeys {
                 .distinct()
                 .filter(it -> lacksKey(scope, it))
                 .forEach(source ->
-                        scope.sources().stream()
+                        scope.datasetKeys()
                                 .filter(it ->
                                         examined.add(List.of(source.name(), it))
                                                 && reads(source, it))

@@ -30,6 +30,7 @@ final class ErasedKeysTest {
                     Set.of(),
                     Set.of(),
                     Set.of(),
+                    Set.of(),
                     Set.of(ErasureScope.ANY_HOLDER));
     private static final ErasureScope MAIL =
             new ErasureScope(
@@ -44,6 +45,7 @@ final class ErasedKeysTest {
                                     "staff@1.0.0",
                                     "crm",
                                     new ColumnLayout(2, "", ";", ""))),
+                    Set.of(new DatasetKey("csv:///former.csv", "", "email", "", "staff@1.0.0", "")),
                     Set.of("postgres://db/held"),
                     Set.of("csv:///payslips.csv"));
     private static final String FIRST = "0000000000a1";
