@@ -38,6 +38,16 @@ final class DatasetLabelsIT {
                 @Label(name = "subject-key", value = "id")
                 record Swapped(@Name(source = "doctor") String first, String id, @Pii @Mask(Masking.REDACT) String email) {}
 
+                @Contract(id = "line", version = "1.0.0")
+                record Line(@Name(source = "[") String text) {}
+
+                @Contract(id = "ward", version = "1.0.0")
+                @Label(name = "subject-key", value = "doctor")
+                record Ward(String guest, String doctor) {}
+
+                @Step("Admit")
+                static Ward admit(Visit it) { return new Ward(it.id(), it.doctor()); }
+
                 @Contract(id = "plain", version = "1.0.0")
                 record Plain(@Name(source = "email") String text) {}
             }
@@ -125,6 +135,26 @@ final class DatasetLabelsIT {
 
         assertThat(run("cells", source)).contains(NEEDS_APPROVAL);
         assertThat(gaps("42")).contains("cells.csv");
+    }
+
+    @Test
+    void readingJsonAsCsvNeedsAnApproval() throws IOException {
+        herd.strict().apply();
+        herd.runi().write("all.json", "[\n{\"id\": \"42\", \"email\": \"ada@example.com\"}\n]\n");
+        run("masked", masked("all.json").replace("csv:", "json:"));
+        String lines = write("lines", plain("all.json").replace("Plain", "Line"));
+
+        assertThat(herd.run("compile", "--scenario", lines, "--out", "lines.jar").toString())
+                .contains(NEEDS_APPROVAL);
+    }
+
+    @Test
+    void theKeyOfAnotherContractIsFollowedThroughAFunction() throws IOException {
+        herd.strict().apply();
+        run("masked", masked("data/patients.csv"));
+        run("wards", plain("data/patients.csv").replace("Plain", "Visit") + "@step(\"Admit\")\n");
+
+        assertThat(gaps("42")).contains("wards.csv", "another contract declares 'id'");
     }
 
     @Test

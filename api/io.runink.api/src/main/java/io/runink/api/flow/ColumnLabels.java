@@ -77,12 +77,25 @@ public final class ColumnLabels {
 
     /** Returns the unmasked subject keys that a column may have, even through unknown code. */
     public List<ColumnOrigin> keys(Node node, String column) {
-        return all(node, column).stream().filter(this::unmaskedKey).toList();
+        return all(node, column).stream().filter(it -> subjectKey(it) && unmaskedKey(it)).toList();
+    }
+
+    /** Like {@link #keys}, but for the {@link SubjectScope#UNDECLARED} keys. */
+    public List<ColumnOrigin> undeclaredKeys(Node node, String column) {
+        return all(node, column).stream()
+                .filter(it -> undeclaredKey(it) && unmaskedKey(it))
+                .toList();
+    }
+
+    private boolean undeclaredKey(ColumnOrigin origin) {
+        return contract(origin)
+                .labels()
+                .containsKey(SubjectScope.UNDECLARED + origin.field().name());
     }
 
     private boolean unmaskedKey(ColumnOrigin origin) {
         return origin.masks().isEmpty()
-                && subjectKey(origin)
+                && (subjectKey(origin) || undeclaredKey(origin))
                 && (origin.unmasked() || !origin.has(Change.EXEMPTED));
     }
 

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 public record ColumnLayout(int position, String range, String separator, String header) {
 
     public static final ColumnLayout DEFAULT = new ColumnLayout(-1, "", "", "");
+
+    private static final Pattern JSON_FILE = Pattern.compile("(?i)\\.(nd)?jsonl?(\\.(gz|zst))?$");
 
     /** Returns the layout of a column that a source reads or a sink writes. */
     static ColumnLayout of(Node node, Contract contract, Field column) {
@@ -93,6 +96,14 @@ public record ColumnLayout(int position, String range, String separator, String 
                         DatasetLabel.column(it).contains(column)
                                 && !DatasetLabel.column(it).equals(column))
                 .toList();
+    }
+
+    /** Returns whether a source reads a JSON dataset as CSV, so that a column has whole lines. */
+    public static boolean misreads(String dataset, Node source, String uri) {
+        boolean json =
+                dataset.startsWith("json:")
+                        || (!dataset.startsWith("csv:") && JSON_FILE.matcher(dataset).find());
+        return json && (uri.startsWith("csv:") || option(source, "format").equals("csv"));
     }
 
     /** Returns whether a source's column of this name certainly has this column's values. */

@@ -84,6 +84,9 @@ public final class InheritedLabels {
 
     private boolean mayRename(Node.Source source, DatasetLabel label) {
         Contract reader = flow.output(source);
+        if (ColumnLayout.misreads(label.uri(), source, datasets.pattern(source))) {
+            return true;
+        }
         Predicate<DatasetLabel> preserved =
                 it -> it.layout().renamed(it.column(), source, reader).isEmpty();
         if (label.contract().equals(reader.id())) {

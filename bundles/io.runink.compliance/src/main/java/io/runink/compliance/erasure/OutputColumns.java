@@ -43,14 +43,25 @@ record OutputColumns(ColumnLabels labels, Node sink, boolean possible) {
 
     /** Describes what the output reveals if unknown code has copied values; empty for nothing. */
     Optional<String> assumption() {
+        Stream<ColumnOrigin> undeclared =
+                labels.flow().output(sink).fields().stream()
+                        .flatMap(it -> labels.undeclaredKeys(sink, it.name()).stream())
+                        .filter(it -> !it.likely());
         return Stream.concat(
                         Disclosure.of(labels, sink).stream().map(Disclosure::problem),
-                        keyOrigins(sink)
+                        Stream.concat(keyOrigins(sink), undeclared)
                                 .map(it ->
                                         "may contain the subject key '"
                                                 + it.field().name()
                                                 + "', which unanalyzed code receives"))
                 .findFirst();
+    }
+
+    /** Returns the keys in a column that only other contracts declare. */
+    List<ColumnOrigin> undeclared(SubjectKey key, Field column) {
+        return key.undeclared(labels, sink, column).stream()
+                .filter(it -> possible || it.likely())
+                .toList();
     }
 
     private Stream<ColumnOrigin> keyOrigins(Node node) {

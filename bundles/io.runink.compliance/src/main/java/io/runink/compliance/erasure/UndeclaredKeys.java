@@ -2,7 +2,6 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
-import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -27,10 +26,10 @@ record UndeclaredKeys(ServiceContext context, KeySearch search) {
                     .allMatch(it -> search.key().scope().undeclared(it).isEmpty())) {
                 continue;
             }
-            ColumnLabels labels = by.columns(context);
             for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+                OutputColumns output = OutputColumns.of(context, by, sink);
                 for (Field column : by.contract(sink).fields()) {
-                    List<ColumnOrigin> keys = search.key().undeclared(labels, sink, column);
+                    List<ColumnOrigin> keys = output.undeclared(search.key(), column);
                     if (!keys.isEmpty() && mayHavePerson(by, sink, column, keys)) {
                         gaps.put(by.dataset(context, sink).uri(), reason(keys.getFirst().field()));
                     }

@@ -54,7 +54,8 @@ public record KeyColumns(List<ErasureWork.Key> keys, boolean complete) {
                 complete &=
                         copies == 0
                                 && (node instanceof Node.Source
-                                        || key.undeclared(labels, node, column).isEmpty());
+                                        || key.undeclared(labels, node, column).stream()
+                                                .noneMatch(ColumnOrigin::likely));
                 continue;
             }
             boolean computed =

@@ -73,12 +73,12 @@ public final class RunKeys {
         for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
             String uri = DatasetOverlap.extent(sink, by.allPartitions(context, sink));
             for (Field column : by.contract(sink).fields()) {
-                for (ColumnOrigin it : labels.origins(sink, column.name())) {
+                for (ColumnOrigin it : labels.undeclaredKeys(sink, column.name())) {
                     String kinds =
                             labels.contract(it)
                                     .labels()
                                     .get(SubjectScope.UNDECLARED + it.field().name());
-                    if (kinds != null && it.unmasked()) {
+                    if (kinds != null && it.likely()) {
                         keys.add(
                                 new DatasetKey(
                                         uri, "", ColumnNames.fold(column.name()), kinds, "", ""));

@@ -59,11 +59,10 @@ public record SubjectKey(String value, SubjectScope scope) {
                 .anyMatch(it -> it.name().equals(origin.field().name()));
     }
 
-    /** Returns the unmasked origins of a column that are {@link SubjectScope#undeclared} keys. */
+    /** Returns the {@link SubjectScope#undeclared} keys that a column may have unmasked. */
     public List<ColumnOrigin> undeclared(ColumnLabels labels, Node node, Field column) {
-        return labels.origins(node, column.name()).stream()
-                .filter(it ->
-                        it.unmasked() && scope.undeclared(labels.contract(it)).contains(it.field()))
+        return labels.undeclaredKeys(node, column.name()).stream()
+                .filter(it -> scope.undeclared(labels.contract(it)).contains(it.field()))
                 .toList();
     }
 
