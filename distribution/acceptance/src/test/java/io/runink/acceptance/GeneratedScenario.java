@@ -110,7 +110,12 @@ final class GeneratedScenario {
     private int names;
 
     GeneratedScenario(
-            String name, Random random, Reader reader, boolean strict, List<Target> targets)
+            String name,
+            Random random,
+            Reader reader,
+            boolean strict,
+            SourceLayout layout,
+            List<Target> targets)
             throws Exception {
         this.targets = targets;
         this.name = name;
@@ -125,7 +130,7 @@ final class GeneratedScenario {
         }
         columns.put("note", Content.PLAIN);
         columns.put("account", Content.PLAIN);
-        people = source("people", contract(true, false));
+        people = source(layout.arguments("data/people"), contract(true, false));
         last = people;
         for (int i = random.nextInt(4); i >= 0; i--) {
             Objects.requireNonNull(STEPS.get(pick(oneIn(2) ? FREQUENT : STEPS.keySet())))
@@ -345,14 +350,15 @@ final class GeneratedScenario {
     }
 
     private String lookup(String file, String column) {
-        return source(file, declare("@Name(source = \"value\") String " + column));
+        return source(
+                SourceLayout.CSV.arguments("data/" + file),
+                declare("@Name(source = \"value\") String " + column));
     }
 
-    private String source(String file, String contract) {
+    private String source(String arguments, String contract) {
         String node = fresh("in");
         tags.append(
-                "@source(\"csv://data/%s.csv\", contract=\"%s\", name=\"%s\")\n"
-                        .formatted(file, contract, node));
+                "@source(%s, contract=\"%s\", name=\"%s\")\n".formatted(arguments, contract, node));
         return node;
     }
 

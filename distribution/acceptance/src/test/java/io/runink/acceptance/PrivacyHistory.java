@@ -6,7 +6,6 @@ import io.runink.acceptance.GeneratedScenario.Reader;
 import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +44,7 @@ final class PrivacyHistory {
     private final boolean held;
     private final boolean strict;
     private final boolean changesInput;
+    private final SourceLayout layout;
     private final Instant started = Instant.now().minusSeconds(1);
     private final PostgresServer database = PostgresServer.shared();
     private final Set<String> revealing = new TreeSet<>();
@@ -66,6 +67,9 @@ final class PrivacyHistory {
         this.herd = TestHerd.named(id, runi);
         this.held = random.nextInt(5) == 0;
         this.changesInput = seed % 4 == 1;
+        // The second term varies the external sink with which a layout is combined.
+        SourceLayout[] layouts = SourceLayout.values();
+        this.layout = layouts[seed % 3 == 0 ? (seed / 3 + seed / 21) % layouts.length : 0];
         this.strict = random.nextBoolean();
     }
 
@@ -115,16 +119,14 @@ final class PrivacyHistory {
     }
 
     /** Afterward, no latest run may declare that the first input has personal data. */
-    private void runWithAnotherInput(GeneratedScenario scenario) throws IOException {
-        List<String> lines = Files.readAllLines(runi.folder().resolve("data/people.csv"));
-        lines.removeIf(it -> it.contains(marker("key", 0)));
-        runi.write("data/others.csv", String.join("\n", lines) + "\n");
+    private void runWithAnotherInput(GeneratedScenario scenario) throws Exception {
+        layout.write(runi.folder(), "data/others", people(false));
         command(
                         "run",
                         "--scenario",
                         scenario.name + ".dsl",
                         "--input",
-                        scenario.people + "=csv://data/others.csv")
+                        scenario.people + "=" + layout.uri("data/others"))
                 .exits(0);
     }
 
@@ -136,7 +138,11 @@ final class PrivacyHistory {
                         Reader.ANONYMOUS,
                         Reader.WITHOUT_MARKS,
                         Reader.WITHOUT_MARKS);
-        return readers.get(random.nextInt(strict ? readers.size() : 2));
+        Reader reader = readers.get(random.nextInt(strict ? readers.size() : 2));
+        // Without a header, a contract cannot omit columns.
+        return reader == Reader.ANONYMOUS && layout == SourceLayout.NO_HEADER
+                ? Reader.WITHOUT_KEY
+                : reader;
     }
 
     private void erase() throws Exception {
@@ -177,7 +183,12 @@ final class PrivacyHistory {
         submitted++;
         GeneratedScenario scenario =
                 new GeneratedScenario(
-                        id + "p" + submitted, random, reader, strict, List.of(postgres, other));
+                        id + "p" + submitted,
+                        random,
+                        reader,
+                        strict,
+                        layout,
+                        List.of(postgres, other));
         for (Map.Entry<String, String> file : scenario.files.entrySet()) {
             runi.write(file.getKey(), file.getValue());
             if (file.getKey().endsWith(".py")) {
@@ -372,9 +383,20 @@ final class PrivacyHistory {
         return external.containsKey(place) ? place : "";
     }
 
-    private void writeSources(boolean withPerson) throws IOException {
+    private void writeSources(boolean withPerson) throws Exception {
+        layout.write(runi.folder(), "data/people", people(withPerson));
+        runi.write(
+                "data/tickets.csv",
+                PERSONS.stream()
+                        .distinct()
+                        .filter(it -> withPerson || it != 0)
+                        .map(it -> marker("email", it))
+                        .collect(Collectors.joining("\n", "value\n", "\n")));
+        runi.write("data/orders.csv", "value\na0\na1\na2\na4\na5\n");
+    }
+
+    private String people(boolean withPerson) {
         StringBuilder people = new StringBuilder("cid,email,phone,note,account,age\n");
-        Set<String> tickets = new LinkedHashSet<>(List.of("value\n"));
         for (int row = 0; row < PERSONS.size(); row++) {
             int person = PERSONS.get(row);
             if (withPerson || person != 0) {
@@ -386,12 +408,9 @@ final class PrivacyHistory {
                                         marker("phone", person),
                                         person,
                                         row < 5 ? 20 + row : 70));
-                tickets.add(marker("email", person) + "\n");
             }
         }
-        runi.write("data/people.csv", people.toString());
-        runi.write("data/tickets.csv", String.join("", tickets));
-        runi.write("data/orders.csv", "value\na0\na1\na2\na4\na5\n");
+        return people.toString();
     }
 
     private String marker(String column, int person) {
