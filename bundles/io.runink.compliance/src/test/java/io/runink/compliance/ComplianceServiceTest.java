@@ -181,7 +181,7 @@ final class ComplianceServiceTest {
         bench.scanner =
                 scan -> {
                     Matcher salt = Pattern.compile("[0-9a-f-]{36}").matcher(scan.code());
-                    return salt.find() && scan.code().contains("Set.of(\"email\").contains(folded)")
+                    return salt.find() && scan.code().contains("Set.of(\"email\").contains(fold")
                             ? List.of(
                                     Sha256.hex(salt.group() + "ann@example.org").substring(0, 32)
                                             + " E Mail")

@@ -26,10 +26,13 @@ public final class DefaultRowScan implements RowScan {
             import java.util.regex.*;
 
             class Scan {
+                // Possessive quantifiers need no stack, however long the value is.
+                private static final String TEXT = "\\"((?:[^\\"\\\\\\\\]++|\\\\\\\\.)*+)\\"";
                 private static final Pattern VALUE =
-                        Pattern.compile(
-                                "\\"((?:[^\\"\\\\\\\\]|\\\\\\\\.)*)\\":"
-                                        + "\\"((?:[^\\"\\\\\\\\]|\\\\\\\\.)*)\\"");
+                        Pattern.compile(TEXT + ":(?:null|" + TEXT + ")");
+                private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\(u....|.)");
+                private static final Pattern IGNORED =
+                        Pattern.compile("[\\\\p{javaWhitespace}\\\\p{Z}\\\\p{Cf}_-]");
 
                 @Contract(id = "looked", version = "1.0.0")
                 record Looked(String row) {}
@@ -43,8 +46,9 @@ public final class DefaultRowScan implements RowScan {
                     Map<String, String> row = new LinkedHashMap<>();
                     Matcher values = VALUE.matcher(looked.row() == null ? "" : looked.row());
                     while (values.find()) {
-                        String value = values.group(2).replaceAll("\\\\\\\\(.)", "$1");
-                        row.put(values.group(1), value);
+                        if (values.group(2) != null) {
+                            row.put(text(values.group(1)), text(values.group(2)).strip());
+                        }
                     }
                     boolean chosen = chosen(row);
                     List<Said> said = new ArrayList<>();
@@ -55,6 +59,21 @@ public final class DefaultRowScan implements RowScan {
                         }
                     }
                     return said;
+                }
+
+                static String text(String json) {
+                    return ESCAPE.matcher(json)
+                            .replaceAll(it -> Matcher.quoteReplacement(character(it.group())));
+                }
+
+                static String character(String escape) {
+                    return escape.length() == 2
+                            ? escape.translateEscapes()
+                            : String.valueOf((char) Integer.parseInt(escape.substring(2), 16));
+                }
+
+                static String fold(String column) {
+                    return IGNORED.matcher(column).replaceAll("").toLowerCase(Locale.ROOT);
                 }
 
                 static boolean chosen(Map<String, String> row) throws Exception {
@@ -83,7 +102,7 @@ public final class DefaultRowScan implements RowScan {
                 AdHocPipeline.arguments(scan.options(), "rows", rows, List.of());
         ResolvedDataset dataset = ResolvedDataset.of(scan.uri(), scan.options(), context);
         AdHocPipeline.Result result =
-                new AdHocPipeline(context, scan.herd())
+                new AdHocPipeline(context, scan.herd(), scan.options().keySet())
                         .run(
                                 List.of(new AdHocPipeline.Input(dataset, arguments)),
                                 "  @step(\"Look\")\n",

@@ -5,6 +5,7 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowPosition;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
@@ -32,9 +32,6 @@ import org.osgi.service.component.annotations.Reference;
 /** Searches a source with a generated pipeline, and reads the positions from its row index. */
 @Component(service = RowSearch.class)
 public final class DefaultRowSearch implements RowSearch {
-
-    /** Options of a source that hide rows or values. */
-    private static final List<String> FILTER_OPTIONS = List.of("missing", "take", "since", "lag");
 
     /** Source options that change the notation of values. */
     private static final List<String> NOTATION_OPTIONS = List.of("dates", "decimal");
@@ -123,13 +120,12 @@ public final class DefaultRowSearch implements RowSearch {
 
     private static Matches run(ServiceContext context, Search search, TypedValue value) {
         Field column = search.column();
-        Map<String, List<String>> options = new TreeMap<>(search.source().node().options());
+        Map<String, List<String>> options = RowSearch.options(search.source().node());
         AdHocPipeline pipeline = new AdHocPipeline(context, search.herd(), options.keySet());
-        options.keySet().removeAll(FILTER_OPTIONS);
         ResolvedDataset dataset = ResolvedDataset.of(search.source().uri(), options, context);
         options.put("contract", List.of("Sought"));
         String salt = UUID.randomUUID().toString();
-        boolean header = !List.of("0").equals(options.get("header-line"));
+        boolean header = !ColumnLayout.readsByPosition(search.source().node());
         String columns = header ? sought(column, value) : columns(search.contract(), column, value);
         AdHocPipeline.Result result =
                 pipeline.run(

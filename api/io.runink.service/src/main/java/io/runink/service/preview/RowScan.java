@@ -19,8 +19,9 @@ public interface RowScan {
      * @param rows the maximum; {@link Long#MAX_VALUE} for all
      * @param chosen the body of a Java predicate on {@code row}, a map from column to value
      * @param code the body of a Java method with the parameters {@code column}, {@code value} and
-     *     {@code chosen}, which returns a finding or null
-     * @param options the source options that select and parse the rows
+     *     {@code chosen}, which returns a finding or null. Both can call {@code fold(column)},
+     *     which normalizes a name as sources do
+     * @param options the source options that select and parse the rows, as a DAG has them
      */
     record Scan(
             String herd,

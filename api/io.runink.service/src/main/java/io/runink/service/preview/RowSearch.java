@@ -8,6 +8,8 @@ import io.runink.service.Caller;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Finds the rows of a source that have a value in a column. The value may be personal, so it is
@@ -72,6 +74,13 @@ public interface RowSearch {
     Matches find(Caller caller, Search search);
 
     SourceState state(Caller caller, Source source);
+
+    /** Returns the options of a source, without those that omit rows or depend on its contract. */
+    static Map<String, List<String>> options(Node.Source source) {
+        Map<String, List<String>> options = new TreeMap<>(source.options());
+        options.keySet().removeAll(List.of("missing", "take", "since", "lag", "optional-columns"));
+        return options;
+    }
 
     /** Folds case as the search does. Upper case comes first so that 'ß' equals 'SS'. */
     static String foldCase(String text) {

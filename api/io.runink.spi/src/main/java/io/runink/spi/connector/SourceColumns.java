@@ -91,6 +91,14 @@ public interface SourceColumns {
     }
 
     /**
+     * Returns the number of columns that a {@link #preview} expects, or 0 if it expects none. With
+     * expected columns, it must locate the rows as a run does, with {@link #known}, and not guess.
+     */
+    default int expected() {
+        return 0;
+    }
+
+    /**
      * Reports the types that the dataset declares, which a generated contract retains. The member
      * names of a struct are those of {@link ColumnNames#sourceName}.
      */

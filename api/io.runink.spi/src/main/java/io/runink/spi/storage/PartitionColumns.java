@@ -43,7 +43,7 @@ final class PartitionColumns implements SourceColumns {
     PartitionColumns(SourceColumns columns, Map<String, @Nullable String> values) {
         this.columns = columns;
         values.forEach((name, value) -> {
-            if (columns.known(List.of(name)) > 0) {
+            if (columns.expected() > 0 || columns.known(List.of(name)) > 0) {
                 partitions.add(new Partition(name, value));
             }
         });
@@ -117,6 +117,11 @@ final class PartitionColumns implements SourceColumns {
     @Override
     public boolean preview() {
         return columns.preview();
+    }
+
+    @Override
+    public int expected() {
+        return columns.expected();
     }
 
     @Override

@@ -73,6 +73,11 @@ public final class FormatOptions {
                             "options",
                             "with look: detects source options, and emits them as the last row"),
                     new FormatOption(
+                            "expect",
+                            FormatOption.Type.TEXTS,
+                            "",
+                            "with look: the columns by which the header is found, as in a run"),
+                    new FormatOption(
                             "hide",
                             FormatOption.Type.TEXTS,
                             "",

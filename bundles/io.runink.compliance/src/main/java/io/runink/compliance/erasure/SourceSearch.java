@@ -2,6 +2,7 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -11,6 +12,7 @@ import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +63,33 @@ record SourceSearch(
             }
         }
         return certain;
+    }
+
+    /** Returns a sentence about the inputs that were deleted or renamed, if there are any. */
+    Optional<String> absent(VisiblePipelines pipelines) {
+        List<String> names = new ArrayList<>();
+        for (OtherSource it : pipelines.others()) {
+            List<Field> keys = search.key().columns(it.by().contract(it.node()));
+            if (it.selectable()
+                    && !keys.isEmpty()
+                    && search.canRead(it.by(), it.node())
+                    && (!search.exists(it.by(), it.node()) || removed(it, keys))) {
+                String part = DatasetLabel.part(it.node());
+                names.add(
+                        context.workspace()
+                                        .shown(Path.of(it.by().dataset(context, it.node()).name()))
+                                + (part.isEmpty() ? "" : " (" + part + ")"));
+            }
+        }
+        return names.stream()
+                .findFirst()
+                .map(first ->
+                        names.size() == 1
+                                ? "The earlier input "
+                                        + first
+                                        + " was not found, and counts as deleted."
+                                : "%d earlier inputs, such as %s, were not found, and count as deleted."
+                                        .formatted(names.size(), first));
     }
 
     private boolean removed(OtherSource it, List<Field> keys) {

@@ -190,9 +190,9 @@ final class SubjectRows {
         return unsearched.isEmpty() && pipelines.missing().isEmpty();
     }
 
-    /** Describes the extent of the search in a sentence. */
+    /** Describes the extent of the search. */
     String searched() {
-        return earlier.searched(last);
+        return earlier.searched(last) + sources.absent(pipelines).map(it -> " " + it).orElse("");
     }
 
     /** Searches all pipelines, upstream ones first. */

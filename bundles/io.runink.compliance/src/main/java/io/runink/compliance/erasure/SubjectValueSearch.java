@@ -6,6 +6,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.SubjectScope;
 import io.runink.compliance.file.JsonRow;
@@ -19,12 +20,14 @@ import io.runink.service.preview.RowScan;
 import io.runink.service.preview.RowSearch;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,10 +44,10 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
     private static final String CHOSEN =
             """
             for (Map.Entry<String, String> it : row.entrySet()) {
-                String column = it.getKey().toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
+                String column = fold(it.getKey());
                 if (!Set.of(%s).contains(column)) continue;
                 boolean caseless = Set.of(%s).contains(column);
-                String value = it.getValue().strip();
+                String value = it.getValue();
                 if (caseless) value = value.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
                 String text = "%s" + value;
                 MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -56,8 +59,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
 
     private static final String DIGEST =
             """
-            String folded = column.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
-            if (!Set.of(%s).contains(folded) || value.length() < %d) return null;
+            if (!Set.of(%s).contains(fold(column)) || value.length() < %d) return null;
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] sum = digest.digest(("%s" + value).getBytes(StandardCharsets.UTF_8));
             String digested = HexFormat.of().formatHex(sum, 0, 16);
@@ -184,8 +186,18 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         return values.text(column).strip();
     }
 
-    /** A source, and the pipeline that reads it. */
-    private record Read(PipelineRun by, Node.Source source) {}
+    /**
+     * Files, and a pipeline that reads them.
+     *
+     * @param readers all their sources, since each contract may mark other columns
+     */
+    private record Read(PipelineRun by, Node.Source source, List<SourceFormat> readers) {
+
+        String names(Function<Contract, Stream<Field>> columns) {
+            return PersonalValues.literals(
+                    readers.stream().flatMap(it -> it.scanned(columns.apply(it.contract()))));
+        }
+    }
 
     /** Returns the digests of the values that only this person has. All rows are compared. */
     PersonalValues words() {
@@ -208,45 +220,47 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
 
     /** Returns the existing sources with key columns, each once. */
     private List<Read> read() {
-        Set<List<Object>> known = new HashSet<>();
-        List<Read> read = new ArrayList<>();
+        Map<List<Object>, List<SourceFormat>> readers = new HashMap<>();
+        Map<List<Object>, Read> read = new LinkedHashMap<>();
         for (PipelineRun by : all) {
             for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
-                Path workspace = by.workspace(context);
-                String uri = by.uris(source);
+                List<Object> place =
+                        List.of(
+                                by.allPartitions(context, source),
+                                SourceFormat.part(source),
+                                ColumnLayout.readsByPosition(source));
+                List<SourceFormat> its = readers.computeIfAbsent(place, _ -> new ArrayList<>());
+                its.add(new SourceFormat(source, by.contract(source)));
                 if (!key.columns(by.contract(source)).isEmpty()
-                        && context.need(RowSearch.class)
-                                .state(
-                                        context.caller(),
-                                        new RowSearch.Source(workspace, source, uri))
-                                .present()
-                        && known.add(List.of(workspace, uri, SourceFormat.part(source)))) {
-                    read.add(new Read(by, source));
+                        && new KeySearch(context, key).exists(by, source)) {
+                    read.putIfAbsent(place, new Read(by, source, its));
                 }
             }
         }
-        return read;
+        return List.copyOf(read.values());
+    }
+
+    private static Stream<Field> identifying(Contract contract) {
+        return Stream.concat(
+                PipelineRun.personal(contract).stream(), SubjectScope.declared(contract).stream());
     }
 
     private List<String> scan(Read read, PersonalValues words, String code, String own) {
         PipelineRun by = read.by();
-        Contract contract = by.contract(read.source());
-        SourceFormat format = new SourceFormat(read.source(), contract);
-        List<Field> keys = format.scanned(key.columns(contract).stream()).toList();
-        Set<Field> personal = new HashSet<>(PipelineRun.personal(contract));
-        personal.addAll(SubjectScope.declared(contract));
+        SourceFormat format = new SourceFormat(read.source(), by.contract(read.source()));
         String chosen =
                 CHOSEN.formatted(
-                        PersonalValues.literals(keys.stream()),
-                        PersonalValues.literals(
-                                keys.stream().filter(it -> key.ignoresCase(it.name()))),
+                        read.names(it -> key.columns(it).stream()),
+                        read.names(it ->
+                                key.columns(it).stream()
+                                        .filter(column -> key.ignoresCase(column.name()))),
                         words.salt(),
                         Sha256.hex(words.salt() + RowSearch.foldCase(key.value())),
                         Sha256.hex(words.salt() + key.value()));
         List<Object> values = new ArrayList<>(own.isEmpty() ? List.of() : List.of(own));
         values.addAll(
                 List.of(
-                        PersonalValues.literals(format.scanned(personal.stream())),
+                        read.names(SubjectValueSearch::identifying),
                         PersonalValues.LENGTH_MIN,
                         words.salt()));
         RowScan.Scan scan =
@@ -261,7 +275,10 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         try {
             return context.need(RowScan.class).scan(context.caller(), scan).values();
         } catch (RuninkException e) {
-            if (SourceFormat.partRemoved(by, read.source(), e.problems().getFirst().code())) {
+            String error = e.problems().getFirst().code();
+            // The search for the key fails in the same way, and reports the source.
+            if (SourceFormat.partRemoved(by, read.source(), error)
+                    || SourceFormat.headerChanged(error)) {
                 return List.of();
             }
             throw e;

@@ -6,28 +6,15 @@ import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.origin.InputFile;
+import io.runink.service.preview.RowSearch;
+import io.runink.spi.connector.ColumnNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** How a source reads its files. A scan must read them in the same way to see the same values. */
 public record SourceFormat(Node.Source source, Contract contract) {
-
-    private static final Set<String> OPTIONS =
-            Set.of(
-                    "header-line",
-                    "range",
-                    "sheet",
-                    "rows",
-                    "table",
-                    "separator",
-                    "quote",
-                    "comment",
-                    "encoding",
-                    "blanks");
 
     /** The errors of the workbook, SQLite and DuckDB connectors for a missing sheet or table. */
     private static final List<String> NO_PART =
@@ -58,9 +45,22 @@ public record SourceFormat(Node.Source source, Contract contract) {
     }
 
     public Map<String, List<String>> options() {
-        Map<String, List<String>> options = new TreeMap<>(source.options());
-        options.keySet().retainAll(OPTIONS);
+        Map<String, List<String>> options = RowSearch.options(source);
+        if (!ColumnLayout.readsByPosition(source)) {
+            options.put("expect", contract.fields().stream().map(SourceFormat::names).toList());
+        }
         return options;
+    }
+
+    /** A space is ignored in a name, and keeps text in braces from becoming a placeholder. */
+    private static String names(Field column) {
+        return (column.name() + "\t" + ColumnNames.fold(ColumnNames.sourceName(column)))
+                .replace("{", "{ ");
+    }
+
+    /** Returns whether an error code means that a file no longer has the contract's columns. */
+    public static boolean headerChanged(String code) {
+        return code.equals("RNK-SOURCE-001") || code.equals("RNK-CONNECTOR-003");
     }
 
     /** Returns columns with the names that a scan sees. Without a header, it numbers them. */

@@ -1,9 +1,11 @@
 package io.runink.compliance.report;
 
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.error.RuninkException;
+import io.runink.api.flow.ColumnLayout;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -21,6 +23,7 @@ import io.runink.service.run.RunPurpose;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Salted digests of the personal values that runs have read, and could have leaked. */
 final class SourceValues {
@@ -38,8 +42,7 @@ final class SourceValues {
     @SuppressWarnings("InlineFormatString")
     private static final String DIGEST =
             """
-            String folded = column.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
-            if (!Set.of(%s).contains(folded) || value.length() < %d) return null;
+            if (!Set.of(%s).contains(fold(column)) || value.length() < %d) return null;
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] sum = digest.digest(("%s" + value).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(sum, 0, 16) + " " + column;
@@ -51,7 +54,16 @@ final class SourceValues {
      * @param current whether a pipeline's latest run read them, so that they must be readable
      */
     private record PersonalFiles(
-            PipelineRun by, Node.Source source, String files, boolean current) {}
+            PipelineRun by, Node.Source source, String files, boolean current) {
+
+        SourceFormat format() {
+            return new SourceFormat(source, by.contract(source));
+        }
+
+        Stream<Field> columns() {
+            return format().scanned(PipelineRun.personal(by.contract(source)).stream());
+        }
+    }
 
     private final ServiceContext context;
     private final PersonalValues values = PersonalValues.none();
@@ -59,8 +71,8 @@ final class SourceValues {
     /** Every source of personal data, with the reason to report unless its values are read. */
     private final Map<String, String> scope = new HashMap<>();
 
-    /** By URI and by the part of the files. */
-    private final Map<String, Map<String, PersonalFiles>> readable = new LinkedHashMap<>();
+    /** By URI and by the part of the files. Each reader may mark other columns. */
+    private final Map<String, Map<String, List<PersonalFiles>>> readable = new LinkedHashMap<>();
 
     private final Map<String, String> unsearched = new TreeMap<>();
 
@@ -143,15 +155,25 @@ final class SourceValues {
     private void add(String uri, PersonalFiles files) {
         scope.put(uri, "only the values of its first " + ROWS_MAX + " rows were compared");
         readable.computeIfAbsent(uri, _ -> new LinkedHashMap<>())
-                .putIfAbsent(SourceFormat.part(files.source), files);
+                .computeIfAbsent(SourceFormat.part(files.source), _ -> new ArrayList<>())
+                .add(files);
     }
 
     /** Adds the values of files, and returns whether all rows were read. */
-    private boolean read(String uri, PersonalFiles it) {
-        SourceFormat format = new SourceFormat(it.source, it.by.contract(it.source));
-        String columns =
-                PersonalValues.literals(
-                        format.scanned(PipelineRun.personal(format.contract()).stream()));
+    private boolean read(String uri, List<PersonalFiles> readers) {
+        String columns = PersonalValues.literals(readers.stream().flatMap(PersonalFiles::columns));
+        Set<ColumnLayout> layouts = new HashSet<>();
+        boolean complete = true;
+        for (PersonalFiles it : readers) {
+            // The layout of an earlier version may no longer fit the file.
+            if ((it.current || layouts.isEmpty()) && layouts.add(ColumnLayout.of(it.source))) {
+                complete &= read(uri, it, columns);
+            }
+        }
+        return complete;
+    }
+
+    private boolean read(String uri, PersonalFiles it, String columns) {
         RowScan.Scan scan =
                 new RowScan.Scan(
                         it.by.run().herd(),
@@ -159,21 +181,15 @@ final class SourceValues {
                         it.by.scheme(it.source) + "://" + it.files,
                         ROWS_MAX,
                         DIGEST.formatted(columns, PersonalValues.LENGTH_MIN, values.salt()),
-                        format.options());
+                        it.format().options());
         try {
             RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
             found.values().stream()
                     .map(line -> line.split(" ", 2))
                     .forEach(parts -> values.columns().put(parts[0], parts[1]));
-            // A run skips title rows by the names in its contract, which a scan does not have.
-            if (found.values().isEmpty()
-                    && it.by.scheme(it.source).equals("xlsx")
-                    && !format.options().containsKey("range")) {
-                unsearched.put(uri, "no values were found; if the sheet has a title, add 'range'");
-            }
             return found.complete();
         } catch (RuninkException e) {
-            if (it.current) {
+            if (it.current && !SourceFormat.headerChanged(e.problems().getFirst().code())) {
                 throw e;
             }
             if (SourceFormat.partRemoved(it.by, it.source, e.problems().getFirst().code())) {

@@ -256,7 +256,10 @@ record SourceBuilder(
         int index = edges.index(node.name());
         if (node.options().containsKey(PreviewRows.LOOK)) {
             outputs.counters(node.name()).does(Counters.Rows.MAKES);
-            AllColumns columns = new AllColumns(report::warn);
+            AllColumns columns =
+                    new AllColumns(
+                            report::warn,
+                            node.options().getOrDefault(PreviewRows.EXPECT, List.of()));
             return new Rows(
                     columns,
                     malformed ->

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Accepts every column of a source under the source's own name, and collects its findings. */
 public final class AllColumns implements SourceColumns {
@@ -27,6 +28,10 @@ public final class AllColumns implements SourceColumns {
     private static final Set<String> LAYOUT = Set.of("header-line", "range", "sheet");
 
     private final SourceWarnings warnings;
+
+    /** The normalized names of each expected field. */
+    private final List<List<String>> expected;
+
     private final List<String> names = new ArrayList<>();
     private final Map<String, Integer> columns = new HashMap<>();
 
@@ -53,6 +58,16 @@ public final class AllColumns implements SourceColumns {
     }
 
     public AllColumns(Consumer<Problem> warnings) {
+        this(warnings, List.of());
+    }
+
+    /** Creates a matcher for the fields of {@link PreviewRows#EXPECT}. */
+    public AllColumns(Consumer<Problem> warnings, List<String> expected) {
+        this.expected =
+                expected.stream()
+                        .map(it ->
+                                Arrays.stream(it.split("\t", -1)).map(ColumnNames::fold).toList())
+                        .toList();
         this.warnings = new SourceWarnings("the dataset", warnings);
     }
 
@@ -105,6 +120,11 @@ public final class AllColumns implements SourceColumns {
     public int[] header(List<String> all) {
         warnings.padding(all);
         List<String> labels = labels(all);
+        if (!expected.isEmpty() && known(labels) == 0) {
+            throw SourceError.COLUMNS_MISSING.exception(
+                    "the dataset has none of the expected columns",
+                    "restore its header, or correct the contract and run the pipeline");
+        }
         int[] found = new int[all.size()];
         for (int i = 0; i < found.length; i++) {
             if (!labels.get(i).equals(all.get(i))) {
@@ -147,7 +167,16 @@ public final class AllColumns implements SourceColumns {
 
     @Override
     public int known(List<String> all) {
-        return (int) all.stream().filter(it -> !it.isBlank()).distinct().count();
+        if (expected.isEmpty()) {
+            return (int) all.stream().filter(it -> !it.isBlank()).distinct().count();
+        }
+        Set<String> folded = all.stream().map(ColumnNames::fold).collect(Collectors.toSet());
+        return (int) expected.stream().filter(it -> it.stream().anyMatch(folded::contains)).count();
+    }
+
+    @Override
+    public int expected() {
+        return expected.size();
     }
 
     @Override

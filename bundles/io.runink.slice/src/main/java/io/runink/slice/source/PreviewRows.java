@@ -42,6 +42,9 @@ public final class PreviewRows implements SourceBatch {
     /** The option that lists the fields to hide. Tabs separate the alternative names of a field. */
     static final String HIDE = "hide";
 
+    /** The option that lists the fields of a contract, in the notation of {@link #HIDE}. */
+    public static final String EXPECT = "expect";
+
     /** The option that makes formats detect their options, and adds a last row of findings. */
     static final String DETECT = "detect";
 

@@ -32,18 +32,19 @@ final class SheetChoice {
 
     static Sheet of(Book book, SourceContext context) {
         SourceColumns columns = context.columns();
+        boolean guesses = columns.preview() && columns.expected() == 0;
         String name = context.option("sheet").orElse("");
         Sheet chosen = name.isEmpty() ? book.sheets().getFirst() : named(book, name);
-        if (book.sheets().size() == 1 || (!name.isEmpty() && !columns.preview())) {
+        if (book.sheets().size() == 1 || (!name.isEmpty() && !guesses)) {
             return chosen;
         }
         List<Probe> probes = new ArrayList<>();
-        int rows = columns.preview() ? PROBED_ROWS_MAX : 1;
+        int rows = guesses ? PROBED_ROWS_MAX : 1;
         for (Sheet sheet : book.sheets()) {
             boolean probed = probes.size() < PROBED_SHEETS_MAX;
             probes.add(probed ? probe(book, sheet, rows) : new Probe(sheet, true, 0));
         }
-        boolean detects = columns.preview() && name.isEmpty() && context.option("range").isEmpty();
+        boolean detects = guesses && name.isEmpty() && context.option("range").isEmpty();
         Sheet read = detects ? firstTable(probes) : chosen;
         List<String> others =
                 probes.stream()

@@ -121,7 +121,7 @@ final class Table {
         }
         Row header = rows.getFirst();
         if (context.option("range").isEmpty()) {
-            header = names.preview() ? detected(rows) : matching(rows);
+            header = names.preview() && names.expected() == 0 ? detected(rows) : matching(rows);
         }
         List<Row> above =
                 first.subList(0, first.indexOf(header)).stream()
@@ -160,8 +160,9 @@ final class Table {
         if (known(rows.getFirst()) > 0) {
             return rows.getFirst();
         }
+        int expected = names.preview() ? names.expected() : context.contract().fields().size();
         return rows.stream()
-                .filter(it -> known(it) * 2 > context.contract().fields().size())
+                .filter(it -> known(it) * 2 > expected)
                 .findFirst()
                 .orElse(rows.getFirst());
     }

@@ -1,0 +1,87 @@
+package io.runink.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Searches for values in text read a source as its runs do. */
+final class SourceValuesIT extends HerdWithPeople {
+
+    private static final String MASK = "@step(\"mask\")\n";
+
+    /** It is unique, because other tests write to the logs of the same server. */
+    private final String value = UUID.randomUUID() + "𠮷@example.com";
+
+    @ParameterizedTest
+    @EnumSource
+    void aValueIsFoundAndErasedInEveryLayout(SourceLayout layout) throws Exception {
+        // The header has a no-break space, and the row has a long value.
+        layout.write(
+                folder,
+                "all",
+                "id,E\u00a0Mail,note\n42,%s,%s\n".formatted(value, "x".repeat(30_000)));
+        run("masked", source(layout) + MASK);
+
+        requireFoundAndErased();
+    }
+
+    @Test
+    void theMarksOfEveryReaderCount() throws IOException {
+        herd.runi().write("people.csv", "id,email,note,address\n42,,," + value + "\n");
+        run("a", PEOPLE + MASK);
+        run("b", PEOPLE.replace("Person", "Letter") + "@step(\"mask\", \"address\")\n");
+        run("c", PEOPLE + MASK);
+
+        requireFoundAndErased();
+    }
+
+    @Test
+    void aSheetWithoutSearchableValuesPassesOnlyWithItsHeader() throws Exception {
+        SourceLayout.FIRST_SHEET.write(folder, "all", "id,email,note\n42,a,\n");
+        run("masked", source(SourceLayout.FIRST_SHEET) + MASK);
+
+        assertThat(herd.run("compliance", "leaks").exits(0).out()).contains("No leaks found");
+
+        SourceLayout.FIRST_SHEET.write(folder, "all", "key,mail\n42," + value + "\n");
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("RNK-SOURCE-001");
+    }
+
+    @Test
+    void anEarlierInputIsSearchedUntilItIsGone() throws IOException {
+        herd.runi().write("former.csv", "id,email,note\n42," + value + ",\n");
+        herd.runi().write("people.csv", "id,email,note\n7,,\n");
+        run("masked", PEOPLE + MASK);
+        herd.run("run", "--scenario", "masked.dsl", "--input", "source=csv://former.csv").exits(0);
+        run("masked", PEOPLE + MASK);
+
+        requireFoundAndErased();
+
+        Files.move(folder.resolve("former.csv"), folder.resolve("renamed.csv"));
+        assertThat(herd.run("compliance", "erase", "42", "--certify").exits(0).out())
+                .contains("The earlier input former.csv was not found");
+
+        Files.move(folder.resolve("renamed.csv"), folder.resolve("former.csv"));
+        assertThat(run("ids", "@source(\"csv://former.csv\", contract=\"Bare\")\n"))
+                .contains("RNK-SLICE-054");
+    }
+
+    private static String source(SourceLayout layout) {
+        return "@source(" + layout.arguments("all") + ", contract=\"Person\")\n";
+    }
+
+    private void requireFoundAndErased() throws IOException {
+        herd.runi().write("reports/sent.txt", "Sent to " + value + " today\n");
+
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("sent.txt");
+        erase();
+        assertThat(folder.resolve("reports/sent.txt"))
+                .content()
+                .contains("Sent to *")
+                .doesNotContain(value);
+    }
+}
