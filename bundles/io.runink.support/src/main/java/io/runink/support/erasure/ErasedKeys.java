@@ -34,7 +34,7 @@ public final class ErasedKeys {
 
     public static final ErasedKeys NONE = new ErasedKeys(Map.of());
 
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int ENTRY = 3;
     private static final int FORM_BITS = 8;
     private static final int ID_DIGITS = 12;

@@ -158,8 +158,8 @@ public record ErasureScope(
     }
 
     /**
-     * Reads a scope. Version 1 of the format has neither holders nor sources, and version 2 has no
-     * layouts or uncertain keys.
+     * Reads a scope. Version 2 of the format added holders and sources, version 3 layouts, and
+     * version 4 uncertain keys.
      */
     static ErasureScope read(DataInputStream in, int version) throws IOException {
         SubjectScope columns = new SubjectScope(in.readUTF(), names(in), names(in));
@@ -167,7 +167,7 @@ public record ErasureScope(
         Set<String> heldDatasets = names(in);
         Set<String> holders = version == 1 ? Set.of(ANY_HOLDER) : names(in);
         Set<DatasetKey> sources = version == 1 ? Set.of() : readKeys(in, version);
-        Set<DatasetKey> uncertain = version <= 2 ? Set.of() : readKeys(in, version);
+        Set<DatasetKey> uncertain = version <= 3 ? Set.of() : readKeys(in, version);
         return new ErasureScope(columns, compared, sources, uncertain, heldDatasets, holders);
     }
 

@@ -116,6 +116,18 @@ final class ErasedKeysTest {
     }
 
     @Test
+    void theThirdFormatHasNoUncertainKeys() throws IOException {
+        // The key has a seventh string.
+        byte[] stored = ByteBuffer.allocate(40).putInt(22, 1).array();
+
+        ErasureScope read =
+                ErasureScope.read(new DataInputStream(new ByteArrayInputStream(stored)), 3);
+
+        assertThat(read.sources()).hasSize(1);
+        assertThat(read.uncertain()).isEmpty();
+    }
+
+    @Test
     void aTruncatedFileIsAnErrorAndNotAShorterList() throws IOException {
         byte[] bytes = keys.bytes();
         for (int length = 0; length < bytes.length; length++) {
