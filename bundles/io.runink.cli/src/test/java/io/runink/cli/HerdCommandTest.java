@@ -40,7 +40,12 @@ final class HerdCommandTest {
                 .contains("  created herd/birds.herd\n", "Next: put data into data/")
                 .doesNotContain("README.md");
 
-        assertThat(bench.directory.resolve("herd/birds.herd")).content().contains("id = \"birds\"");
+        assertThat(bench.directory.resolve("herd/birds.herd"))
+                .content()
+                .contains(
+                        "id = \"birds\"",
+                        "personal-data = \"masked\"",
+                        "possible-exposures = \"approve\"");
         assertThat(Files.readAllLines(bench.directory.resolve(".gitignore")))
                 .contains(".runink/", "/out/");
         for (String folder : new String[] {"contracts", "data", "features", "golden", "dags"}) {

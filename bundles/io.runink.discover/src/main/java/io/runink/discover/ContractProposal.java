@@ -308,6 +308,7 @@ final class ContractProposal {
     private static boolean personal(ColumnProfile column) {
         return PersonalColumnNames.contain(column.name())
                 || PersonalValues.in(column)
+                || PersonalValues.inKeys(column)
                 || column.members().stream().anyMatch(ContractProposal::personal);
     }
 

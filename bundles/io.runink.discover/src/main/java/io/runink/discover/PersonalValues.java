@@ -22,6 +22,8 @@ final class PersonalValues {
                             // Payment cards in groups of four digits.
                             "[2-6][0-9]{3}([ -][0-9]{4}){3}"));
 
+    private static final Pattern EMAIL = Pattern.compile("[^@\\s]+@[^@\\s]+\\.\\p{L}{2,}");
+
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}");
 
     private PersonalValues() {}
@@ -32,6 +34,16 @@ final class PersonalValues {
                 column.frequent().stream().map(Frequent::text).filter(it -> !it.isBlank()).toList();
         return column.of(Form.EMAIL) * 2 > column.present() - column.of(Form.BLANK)
                 || known.stream().filter(PersonalValues::personal).count() * 2 > known.size();
+    }
+
+    /** Returns whether the names of an object's members are personal, as in a map by address. */
+    static boolean inKeys(ColumnProfile object) {
+        long personal =
+                object.members().stream()
+                        .map(ColumnProfile::name)
+                        .filter(it -> EMAIL.matcher(it).matches() || personal(it))
+                        .count();
+        return personal * 2 > object.members().size();
     }
 
     private static boolean personal(String value) {

@@ -222,6 +222,19 @@ final class PersonalDataIT extends HerdWithPeople {
     }
 
     @Test
+    void aGeneratedPipelineMasksAMapWhoseKeysAreAddresses() throws IOException {
+        herd.runi()
+                .write(
+                        "hits.json",
+                        "{\"n\": 1, \"seen\": {\"a@example.com\": 1, \"b@example.com\": 2}}\n");
+
+        herd.run("new", "hits.json", "--mask").exits(0);
+        herd.complete("features/hits.dsl");
+
+        assertThat(folder.resolve("out/hits.json")).content().contains("\"n\"").doesNotContain("@");
+    }
+
+    @Test
     void aGeneratedPipelineMasksAFile() throws IOException {
         herd.runi().write("guests.csv", "guest,reach,birthday\n1,+41 44 668 18 00,1980-05-17\n");
 
@@ -233,40 +246,31 @@ final class PersonalDataIT extends HerdWithPeople {
                 .matches("1,[0-9a-f]{64},1980-01-01");
     }
 
-    @Test
-    void aMaskedReplicationFindsAddressesByValueAndKeepsItsJoins() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMaskedReplicationFindsAddressesByValueAndKeepsItsJoins(boolean byPolicy)
+            throws Exception {
         PostgresServer database = PostgresServer.shared();
         database.execute(
+                "DROP SCHEMA IF EXISTS club, club_copy CASCADE",
                 "CREATE SCHEMA club",
                 "CREATE TABLE club.people (contact varchar(20) PRIMARY KEY, level int)",
                 "CREATE TABLE club.visits (id int PRIMARY KEY, visitor varchar(20) REFERENCES club.people)",
                 "INSERT INTO club.people VALUES ('ada@example.com', 1), ('bo@example.com', 2)",
                 "INSERT INTO club.visits VALUES (10, 'bo@example.com')");
-        herd.grant("hosts", "localhost:" + database.port()).apply();
+        (byPolicy ? herd.requiringMasks() : herd)
+                .grant("hosts", "localhost:" + database.port())
+                .apply();
         herd.secret("database", PostgresServer.PASSWORD);
         herd.runi().write("ca.pem", database.ca());
         String uri = database.address("").replaceFirst("/$", "");
 
-        JsonNode generated =
-                herd.run(
-                                "new",
-                                uri,
-                                "--to",
-                                uri + "/club_copy",
-                                "--table",
-                                "club.*",
-                                "--mask",
-                                "--name",
-                                "club",
-                                "--user",
-                                "postgres",
-                                "--secret",
-                                "database",
-                                "--option",
-                                "ca=ca.pem",
-                                "--json")
-                        .exits(0)
-                        .json();
+        String command =
+                "new %1$s --to %1$s/club_copy --table club.* --name club --user postgres"
+                                .formatted(uri)
+                        + " --secret database --option ca=ca.pem --json"
+                        + (byPolicy ? "" : " --mask");
+        JsonNode generated = herd.run(command.split(" ", -1)).exits(0).json();
         assertThat(generated.findValues("masked").toString()).contains("contact", "visitor");
         herd.complete("features/club.dsl");
 

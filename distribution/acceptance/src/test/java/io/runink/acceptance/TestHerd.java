@@ -27,6 +27,7 @@ final class TestHerd {
     private final String name;
     private final Map<String, String> grants = new TreeMap<>();
     private String exposures = "report";
+    private String masks = "";
     private String isolation = FiveCommandsTest.level();
 
     private TestHerd(Runi runi, String name) {
@@ -69,6 +70,11 @@ final class TestHerd {
         return this;
     }
 
+    TestHerd requiringMasks() {
+        masks = "personal-data = \"masked\"";
+        return this;
+    }
+
     /** Replaces the grants of one kind, such as {@code hosts} or {@code commands}. */
     TestHerd grant(String kind, String... values) {
         grants.put(
@@ -94,10 +100,16 @@ final class TestHerd {
                 isolation = "%s"
                 reuse-slices = true
                 possible-exposures = "%s"
+                %s
                 [grants]
                 %s
                 """
-                        .formatted(name, isolation, exposures, String.join("", grants.values())));
+                        .formatted(
+                                name,
+                                isolation,
+                                exposures,
+                                masks,
+                                String.join("", grants.values())));
         runi.run("herd", "apply", file).exits(0);
         return this;
     }
