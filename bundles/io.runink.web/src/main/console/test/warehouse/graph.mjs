@@ -43,6 +43,7 @@ export default async function ({ test, inspect, warehouse }) {
     await page.getByRole("link", { name: "email", exact: true }).click();
     await node(page, /^email, .*raw\.customers, masked/).waitFor();
     await node(page, /^email, shop\..*customers$/).waitFor();
+    await page.getByRole("cell", { name: /, from .*email/ }).first().waitFor();
   });
 
   await test("search, a dataset and a contract lead from a column to its sources in one click", "viewer", async (page) => {

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Searches and erasures follow a subject key through contracts, joins and functions. */
 final class SubjectKeysIT extends HerdWithPeople {
 
+    private static final String APPENDED = "@sink(\"csv://log/\", mode=\"append\", name=\"log\")\n";
+
     @Test
     void aContractWithoutAKeyDoesNotHideRowsFromAnErasure() throws IOException {
         run("masked", PEOPLE + "@step(\"mask\")\n");
@@ -195,6 +197,25 @@ final class SubjectKeysIT extends HerdWithPeople {
 
         assertThat(herd.run("compliance", "erase", "42").out())
                 .containsPattern("notes.csv +1 +pseudonymised");
+    }
+
+    @Test
+    void anAppendedRowIsNotCertifiedWhileItsKeyIsUnmasked() throws IOException {
+        run("masked", PEOPLE + "@step(\"mask\")\n" + APPENDED);
+        herd.runi().write("people.csv", "id,email,note\n7,bo@example.com,\n");
+
+        assertThat(herd.run("compliance", "erase", "42", "--certify").exits(1).out())
+                .containsPattern("log/.* +1 +erasable");
+    }
+
+    @Test
+    void aHoldCoversTheRowsThatAreAppendedAfterAStep() throws IOException {
+        run("kept", PEOPLE.replace("Person", "Kept") + "@step(\"derive\", one=\"1\")\n" + APPENDED);
+
+        erase();
+
+        assertThat(herd.run("compliance", "erase", "42").out()).containsPattern("log/.* +1 +held");
+        assertThat(herd.run("head", "csv://log/").exits(0).out()).containsPattern("(?m)^\\W*42 ");
     }
 
     @Test
