@@ -30,7 +30,10 @@ public final class DefaultRowScan implements RowScan {
                 private static final String TEXT = "\\"((?:[^\\"\\\\\\\\]++|\\\\\\\\.)*+)\\"";
                 private static final Pattern VALUE =
                         Pattern.compile(TEXT + ":(?:null|" + TEXT + ")");
-                private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\(u....|.)");
+                private static final Pattern TOKEN =
+                        Pattern.compile(TEXT + "(\\\\s*:)?|[{}]|-?[0-9][0-9.]*");
+                private static final Pattern ESCAPE =
+                        Pattern.compile("\\\\\\\\(u[0-9A-Fa-f]{4}|.)");
                 private static final Pattern IGNORED =
                         Pattern.compile("[\\\\p{javaWhitespace}\\\\p{Z}\\\\p{Cf}_-]");
 
@@ -52,7 +55,11 @@ public final class DefaultRowScan implements RowScan {
                     }
                     boolean chosen = chosen(row);
                     List<Said> said = new ArrayList<>();
-                    for (Map.Entry<String, String> it : row.entrySet()) {
+                    List<Map.Entry<String, String>> cells = new ArrayList<>(row.entrySet());
+                    if (%b) {
+                        row.forEach((column, value) -> addNested(List.of(column), value, cells));
+                    }
+                    for (Map.Entry<String, String> it : cells) {
                         String text = said(it.getKey(), it.getValue(), chosen);
                         if (text != null) {
                             said.add(new Said(text));
@@ -61,15 +68,41 @@ public final class DefaultRowScan implements RowScan {
                     return said;
                 }
 
+                static void addNested(
+                        List<String> outer, String json, List<Map.Entry<String, String>> cells) {
+                    if (!json.startsWith("{") && !json.startsWith("[")) {
+                        return;
+                    }
+                    List<String> paths = new ArrayList<>(outer);
+                    for (Matcher token = TOKEN.matcher(json); token.find(); ) {
+                        String quoted = token.group(1);
+                        String value = quoted == null ? token.group() : text(quoted).strip();
+                        boolean name = token.group(2) != null;
+                        if ((name || token.group().equals("}")) && paths.size() > outer.size()) {
+                            paths.removeLast();
+                        }
+                        // The keys of a map may be addresses.
+                        if (value.length() > 1 && (!name || value.contains("@"))) {
+                            paths.forEach(it -> cells.add(Map.entry(it, value)));
+                            addNested(paths, value, cells);
+                        }
+                        if (name || token.group().equals("{")) {
+                            paths.add(paths.getLast() + "." + value);
+                        }
+                    }
+                }
+
                 static String text(String json) {
                     return ESCAPE.matcher(json)
                             .replaceAll(it -> Matcher.quoteReplacement(character(it.group())));
                 }
 
                 static String character(String escape) {
-                    return escape.length() == 2
-                            ? escape.translateEscapes()
-                            : String.valueOf((char) Integer.parseInt(escape.substring(2), 16));
+                    String code = escape.substring(1);
+                    if (code.length() == 5) {
+                        return String.valueOf((char) Integer.parseInt(code.substring(1), 16));
+                    }
+                    return "bfnrt".contains(code) ? escape.translateEscapes() : code;
                 }
 
                 static String fold(String column) {
@@ -106,7 +139,7 @@ public final class DefaultRowScan implements RowScan {
                         .run(
                                 List.of(new AdHocPipeline.Input(dataset, arguments)),
                                 "  @step(\"Look\")\n",
-                                CONTRACTS.formatted(scan.chosen(), scan.code()),
+                                CONTRACTS.formatted(scan.nested(), scan.chosen(), scan.code()),
                                 false);
         return new Findings(result.rows(), result.report().rows().read() <= scan.rows());
     }

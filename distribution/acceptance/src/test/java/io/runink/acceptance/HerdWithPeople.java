@@ -62,6 +62,12 @@ abstract class HerdWithPeople {
                 record Bill(@Length(max = 1) String id) {}
                 @Contract(id = "card", version = "1.0.0")
                 record Card(@Pii String id, @Pii String email, String note) {}
+                record Profile(@Pii java.util.List<String> aliases, String state) {}
+
+                @Contract(id = "member", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
+                record Member(String id, Profile profile, @Pii java.util.Map<String, Long> seen) {}
+
                 @Step("Address")
                 static Letter address(Person it) { return new Letter(it.note()); }
                 @Step("Check")

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches for values in text read a source as its runs do. */
 final class SourceValuesIT extends HerdWithPeople {
@@ -28,6 +29,51 @@ final class SourceValuesIT extends HerdWithPeople {
         run("masked", source(layout) + MASK);
 
         requireFoundAndErased();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'profile': {'aliases': ['x', '%s'], 'state': 'today'}",
+                "'seen': {'%s': 1}"
+            })
+    void onlyTheMarkedPartsOfANestedValueCount(String members) throws IOException {
+        herd.runi()
+                .write(
+                        "all.json",
+                        ("{'id': '42', " + members + "}\n").replace('\'', '"').formatted(value));
+        run(
+                "ids",
+                "@source(\"json://all.json\", contract=\"Member\")\n@step(\"select\", [\"id\"])\n");
+
+        requireFoundAndErased();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void outputWithFormerValuesIsReportedAndAStrictHerdOverwritesIt(boolean strict)
+            throws IOException {
+        herd = strict ? herd : TestHerd.named(herd.name(), herd.runi()).inThreads();
+        herd.grant("commands", "python3").apply();
+        herd.runi()
+                .write(
+                        "echo.py",
+                        "import sys\nfor row in sys.stdin:\n    sys.stdout.write(row)\n    sys.stderr.write(row)\n");
+        herd.runi().write("people.csv", "id,email,note\n42," + value + ",\n");
+        run(
+                "loud",
+                PEOPLE
+                        + "@step(\"command\", run=[\"python3\", \"echo.py\"], wire=\"jsonl\", contract=\"Person\")\n"
+                        + MASK);
+        String run = herd.complete("loud.dsl").required("run").asText();
+        herd.runi().write("people.csv", "id,email,note\n42,,\n");
+
+        assertThat(herd.run("compliance", "erase", "42").out())
+                .contains("logs/runs is only assumed");
+        assertThat(erase().required("assumed").toString()).contains("logs/runs");
+
+        assertThat(herd.runi().run("runs", "logs", run).exits(0).out().contains("example.com"))
+                .isEqualTo(!strict);
     }
 
     @Test
@@ -81,7 +127,7 @@ final class SourceValuesIT extends HerdWithPeople {
         erase();
         assertThat(folder.resolve("reports/sent.txt"))
                 .content()
-                .contains("Sent to *")
+                .contains("Sent to *", "today")
                 .doesNotContain(value);
     }
 }

@@ -50,6 +50,38 @@ public final class ColumnMarks {
                         .anyMatch(it -> personal(it, all, seen));
     }
 
+    /**
+     * Returns the paths from a column to its innermost personal parts. A member's mark also marks
+     * what encloses it, so the outer marks are ignored. A path ends at a map.
+     */
+    public static List<List<Field>> paths(Field column, Collection<Contract> contracts) {
+        return paths(List.of(column), contracts);
+    }
+
+    private static List<List<Field>> paths(List<Field> path, Collection<Contract> all) {
+        Field last = path.getLast();
+        if (!personal(last, all)) {
+            return List.of();
+        }
+        // Embedded JSON can refer to its own contract.
+        Stream<Field> members =
+                last.jsonOf() == null || last.sensitive() || path.indexOf(last) < path.size() - 1
+                        ? item(last.type()).fields().stream()
+                        : all.stream()
+                                .filter(it -> it.name().equals(last.jsonOf()))
+                                .flatMap(it -> it.fields().stream());
+        List<List<Field>> inner =
+                members.map(it -> Stream.concat(path.stream(), Stream.of(it)).toList())
+                        .flatMap(it -> paths(it, all).stream())
+                        .toList();
+        return inner.isEmpty() ? List.of(path) : inner;
+    }
+
+    private static DataType item(DataType type) {
+        DataType element = type.element();
+        return type.kind() == DataType.Kind.LIST && element != null ? item(element) : type;
+    }
+
     /** Returns whether any column of one of a pipeline's contracts is personal or masked. */
     public static boolean anyPersonal(Contract contract, Collection<Contract> contracts) {
         return contract.fields().stream().anyMatch(it -> personal(it, contracts));

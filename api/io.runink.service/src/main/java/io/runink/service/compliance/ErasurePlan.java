@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The steps that erase a person's data. See {@link PersonReport} for the shared components.
  *
  * @param rows the number of rows in each {@link TargetState}
- * @param assumed the datasets that are pseudonymised only if unanalyzed code copied no personal
- *     values, each with a description of those values
+ * @param assumed the places that have no personal values only if unanalyzed code copied or printed
+ *     none, each with a description of those values
  * @param erased whether the search is complete and found no erasable row
  * @param request the ID of the stored request; null if none was made
  * @param certify whether the caller asked for proof of the erasure

@@ -22,6 +22,8 @@ public interface RowScan {
      *     {@code chosen}, which returns a finding or null. Both can call {@code fold(column)},
      *     which normalizes a name as sources do
      * @param options the source options that select and parse the rows, as a DAG has them
+     * @param nested whether the code also receives each value inside JSON, once for every enclosing
+     *     path, such as {@code buyer} and {@code buyer.email}
      */
     record Scan(
             String herd,
@@ -30,7 +32,8 @@ public interface RowScan {
             long rows,
             String chosen,
             String code,
-            Map<String, List<String>> options) {
+            Map<String, List<String>> options,
+            boolean nested) {
         /** Creates a scan in which no row is chosen. */
         public Scan(
                 String herd,
@@ -39,7 +42,7 @@ public interface RowScan {
                 long rows,
                 String code,
                 Map<String, List<String>> options) {
-            this(herd, workspace, uri, rows, "return false;", code, options);
+            this(herd, workspace, uri, rows, "return false;", code, options, false);
         }
     }
 

@@ -15,7 +15,9 @@ import io.runink.service.compliance.PersonReport.LocationKind;
 import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.compliance.SignedReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -88,13 +90,16 @@ final class ErasureScreen {
             out.print(table);
         }
         extent(plan, plan.compared(), plan.searched());
+        Map<String, String> others = new TreeMap<>(plan.assumed());
         for (ErasureTarget it : plan.places()) {
-            if (plan.assumed().containsKey(it.dataset())) {
+            if (others.remove(it.dataset()) != null) {
                 out.line(
                         "%s is only assumed to be pseudonymised: %s."
                                 .formatted(out.shown(it.name()), plan.assumed().get(it.dataset())));
             }
         }
+        others.forEach((place, why) ->
+                out.line(place + " is only assumed to have no data of this person: " + why + "."));
         if (!plan.certify()) {
             steps(plan, column);
         } else if (plan.count(TargetState.ERASABLE) > 0) {

@@ -106,6 +106,10 @@ final class Eraser {
             SubjectValueSearch search = new SubjectValueSearch(context, key, all.readers());
             PersonalValues words = search.words();
             SubjectRows rows = find();
+            // This comes first, because only the rows show which runs have read the person.
+            deleted(
+                    new PrintedOutput(context, all)
+                            .eraseUnsearchable(erasure.herd(), rows.locations()));
             Set<RowSearch.Found> positions = new HashSet<>(rows.positions());
             for (int i = 0; i < ROUNDS_MAX && outputs(rows, words); i++) {
                 rows = find();

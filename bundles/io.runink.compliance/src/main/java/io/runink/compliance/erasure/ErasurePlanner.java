@@ -131,8 +131,8 @@ public record ErasurePlanner(ServiceContext context) {
                 : TargetState.ERASABLE;
     }
 
-    private Map<String, String> assumed(List<Location> locations) {
-        Map<String, String> assumed = new TreeMap<>();
+    private Map<String, String> assumed(List<Location> locations, VisiblePipelines all) {
+        Map<String, String> assumed = new TreeMap<>(new PrintedOutput(context, all).assumption());
         for (Location location : locations) {
             PipelineRun by = location.by();
             if (by != null
@@ -185,7 +185,7 @@ public record ErasurePlanner(ServiceContext context) {
                                         rows.searched(),
                                         rows.unsearched(),
                                         all.missing(),
-                                        assumed(rows.datasets()),
+                                        assumed(rows.datasets(), all),
                                         erased,
                                         id,
                                         query.certify(),

@@ -81,15 +81,10 @@ record SourceSearch(
                                 + (part.isEmpty() ? "" : " (" + part + ")"));
             }
         }
-        return names.stream()
-                .findFirst()
-                .map(first ->
-                        names.size() == 1
-                                ? "The earlier input "
-                                        + first
-                                        + " was not found, and counts as deleted."
-                                : "%d earlier inputs, such as %s, were not found, and count as deleted."
-                                        .formatted(names.size(), first));
+        String one = "The earlier input %1$s was not found, and counts as deleted.";
+        String more = "%2$d earlier inputs, such as %1$s, were not found, and count as deleted.";
+        String sentence = names.size() == 1 ? one : more;
+        return names.stream().findFirst().map(it -> sentence.formatted(it, names.size()));
     }
 
     private boolean removed(OtherSource it, List<Field> keys) {

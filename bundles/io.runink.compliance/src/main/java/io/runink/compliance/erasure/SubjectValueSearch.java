@@ -230,8 +230,16 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                                 SourceFormat.part(source),
                                 ColumnLayout.readsByPosition(source));
                 List<SourceFormat> its = readers.computeIfAbsent(place, _ -> new ArrayList<>());
-                its.add(new SourceFormat(source, by.contract(source)));
-                if (!key.columns(by.contract(source)).isEmpty()
+                Contract contract = by.contract(source);
+                // The latest version comes first, and only its positions describe the file.
+                if (!ColumnLayout.readsByPosition(source)
+                        || its.stream()
+                                .noneMatch(it ->
+                                        it.by().samePipeline(by)
+                                                && it.contract().id().equals(contract.id()))) {
+                    its.add(new SourceFormat(by, source));
+                }
+                if (!key.columns(contract).isEmpty()
                         && new KeySearch(context, key).exists(by, source)) {
                     read.putIfAbsent(place, new Read(by, source, its));
                 }
@@ -240,14 +248,14 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         return List.copyOf(read.values());
     }
 
-    private static Stream<Field> identifying(Contract contract) {
+    private static Stream<String> identifying(SourceFormat it) {
         return Stream.concat(
-                PipelineRun.personal(contract).stream(), SubjectScope.declared(contract).stream());
+                it.personal(), it.scanned(SubjectScope.declared(it.contract()).stream()));
     }
 
     private List<String> scan(Read read, PersonalValues words, String code, String own) {
         PipelineRun by = read.by();
-        SourceFormat format = new SourceFormat(read.source(), by.contract(read.source()));
+        SourceFormat format = new SourceFormat(by, read.source());
         String chosen =
                 CHOSEN.formatted(
                         read.names(it -> key.columns(it).stream()),
@@ -260,7 +268,8 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         List<Object> values = new ArrayList<>(own.isEmpty() ? List.of() : List.of(own));
         values.addAll(
                 List.of(
-                        read.names(SubjectValueSearch::identifying),
+                        PersonalValues.literals(
+                                read.readers().stream().flatMap(SubjectValueSearch::identifying)),
                         PersonalValues.LENGTH_MIN,
                         words.salt()));
         RowScan.Scan scan =
@@ -271,7 +280,8 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                         Long.MAX_VALUE,
                         chosen,
                         code.formatted(values.toArray()),
-                        format.options());
+                        format.options(),
+                        true);
         try {
             return context.need(RowScan.class).scan(context.caller(), scan).values();
         } catch (RuninkException e) {

@@ -1,6 +1,5 @@
 package io.runink.compliance.file;
 
-import io.runink.api.contract.Field;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
@@ -128,10 +127,9 @@ public record PersonalValues(String salt, Map<String, String> columns) {
         }
     }
 
-    /** Returns the folded names that columns can have in a file, as Java string literals. */
-    public static String literals(Stream<Field> fields) {
-        return fields.flatMap(it -> Stream.of(it.name(), ColumnNames.sourceName(it)))
-                .map(ColumnNames::fold)
+    /** Returns the folded names of columns, as Java string literals. */
+    public static String literals(Stream<String> names) {
+        return names.map(ColumnNames::fold)
                 .distinct()
                 .sorted()
                 .map(RowSearch::literal)

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLayout;
+import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.origin.InputFile;
 import io.runink.service.preview.RowSearch;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** How a source reads its files. A scan must read them in the same way to see the same values. */
-public record SourceFormat(Node.Source source, Contract contract) {
+public record SourceFormat(PipelineRun by, Node.Source source) {
 
     /** The errors of the workbook, SQLite and DuckDB connectors for a missing sheet or table. */
     private static final List<String> NO_PART =
@@ -44,10 +45,14 @@ public record SourceFormat(Node.Source source, Contract contract) {
         return new InputFile(part(source), file.path(), file.bytes(), file.changed());
     }
 
+    public Contract contract() {
+        return by.contract(source);
+    }
+
     public Map<String, List<String>> options() {
         Map<String, List<String>> options = RowSearch.options(source);
         if (!ColumnLayout.readsByPosition(source)) {
-            options.put("expect", contract.fields().stream().map(SourceFormat::names).toList());
+            options.put("expect", contract().fields().stream().map(SourceFormat::names).toList());
         }
         return options;
     }
@@ -63,11 +68,28 @@ public record SourceFormat(Node.Source source, Contract contract) {
         return code.equals("RNK-SOURCE-001") || code.equals("RNK-CONNECTOR-003");
     }
 
-    /** Returns columns with the names that a scan sees. Without a header, it numbers them. */
-    public Stream<Field> scanned(Stream<Field> columns) {
+    /** Returns the names that a scan may see for columns. Without a header, it numbers them. */
+    public Stream<String> scanned(Stream<Field> columns) {
         return ColumnLayout.readsByPosition(source)
-                ? columns.map(
-                        it -> it.withNames("column_" + (contract.fields().indexOf(it) + 1), null))
-                : columns;
+                ? columns.map(it -> ColumnNames.unnamed(contract().fields().indexOf(it)))
+                : columns.flatMap(SourceFormat::spellings);
+    }
+
+    /** Returns the names that a scan may see for personal values, including nested ones. */
+    public Stream<String> personal() {
+        return contract().fields().stream()
+                .flatMap(it -> ColumnMarks.paths(it, by.dag().contracts()).stream())
+                .flatMap(this::dotted);
+    }
+
+    private Stream<String> dotted(List<Field> path) {
+        return path.size() == 1
+                ? scanned(path.stream())
+                : dotted(path.subList(0, path.size() - 1))
+                        .flatMap(parent -> spellings(path.getLast()).map(it -> parent + "." + it));
+    }
+
+    private static Stream<String> spellings(Field field) {
+        return Stream.of(field.name(), ColumnNames.sourceName(field)).distinct();
     }
 }

@@ -1,6 +1,5 @@
 package io.runink.compliance.report;
 
-import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Salted digests of the personal values that runs have read, and could have leaked. */
 final class SourceValues {
@@ -57,11 +55,7 @@ final class SourceValues {
             PipelineRun by, Node.Source source, String files, boolean current) {
 
         SourceFormat format() {
-            return new SourceFormat(source, by.contract(source));
-        }
-
-        Stream<Field> columns() {
-            return format().scanned(PipelineRun.personal(by.contract(source)).stream());
+            return new SourceFormat(by, source);
         }
     }
 
@@ -161,27 +155,34 @@ final class SourceValues {
 
     /** Adds the values of files, and returns whether all rows were read. */
     private boolean read(String uri, List<PersonalFiles> readers) {
-        String columns = PersonalValues.literals(readers.stream().flatMap(PersonalFiles::columns));
+        String columns =
+                PersonalValues.literals(readers.stream().flatMap(it -> it.format().personal()));
         Set<ColumnLayout> layouts = new HashSet<>();
         boolean complete = true;
         for (PersonalFiles it : readers) {
-            // The layout of an earlier version may no longer fit the file.
-            if ((it.current || layouts.isEmpty()) && layouts.add(ColumnLayout.of(it.source))) {
-                complete &= read(uri, it, columns);
+            if (layouts.add(ColumnLayout.of(it.source))) {
+                complete &= read(uri, it, columns, !it.current && layouts.size() > 1);
             }
         }
         return complete;
     }
 
-    private boolean read(String uri, PersonalFiles it, String columns) {
+    /**
+     * Reads files in one layout.
+     *
+     * @param superseded whether another layout was read, so that this one need not fit anymore
+     */
+    private boolean read(String uri, PersonalFiles it, String columns, boolean superseded) {
         RowScan.Scan scan =
                 new RowScan.Scan(
                         it.by.run().herd(),
                         context.workspace().root(),
                         it.by.scheme(it.source) + "://" + it.files,
                         ROWS_MAX,
+                        "return false;",
                         DIGEST.formatted(columns, PersonalValues.LENGTH_MIN, values.salt()),
-                        it.format().options());
+                        it.format().options(),
+                        true);
         try {
             RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
             found.values().stream()
@@ -189,14 +190,16 @@ final class SourceValues {
                     .forEach(parts -> values.columns().put(parts[0], parts[1]));
             return found.complete();
         } catch (RuninkException e) {
-            if (it.current && !SourceFormat.headerChanged(e.problems().getFirst().code())) {
+            String code = e.problems().getFirst().code();
+            if (it.current && !SourceFormat.headerChanged(code)) {
                 throw e;
             }
-            if (SourceFormat.partRemoved(it.by, it.source, e.problems().getFirst().code())) {
+            if (SourceFormat.partRemoved(it.by, it.source, code)
+                    || (superseded && SourceFormat.headerChanged(code))) {
                 return true;
             }
             // Only the code is reported: the message may quote a file.
-            unsearched.put(uri, "reading it failed with " + e.problems().getFirst().code());
+            unsearched.put(uri, "reading it failed with " + code);
             return false;
         }
     }

@@ -1,0 +1,108 @@
+package io.runink.compliance.erasure;
+
+import io.runink.api.barn.Barn;
+import io.runink.api.herd.Herd;
+import io.runink.api.lineage.DatasetName;
+import io.runink.api.run.RunRecord;
+import io.runink.compliance.cluster.OutputErasure;
+import io.runink.compliance.cluster.ReplicatedFiles;
+import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.file.TextRedactor;
+import io.runink.compliance.pipeline.EarlierRuns;
+import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.RunInputs;
+import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.context.PastRuns;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.provenance.Erasure;
+import io.runink.service.run.RunPurpose;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Covers what runs with personal data have printed. A search for values cannot prove that a person
+ * is absent from it, because the sources may no longer have the values that a run read.
+ */
+record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
+
+    /** Returns the assumption of a certificate by location; empty if nothing was printed. */
+    Map<String, String> assumption() {
+        Set<String> herds = Set.copyOf(pipelines.herds());
+        boolean elsewhere =
+                !context.need(Barn.class).alone()
+                        && (!context.replica().active()
+                                || !context.missingFiles("logs/runs/").isEmpty());
+        boolean printed =
+                new PastRuns(context)
+                        .since(Instant.EPOCH).stream()
+                                .filter(it ->
+                                        herds.contains(it.herd())
+                                                && RunPurpose.of(it) != RunPurpose.TRIAL)
+                                .filter(it -> elsewhere || !files(it).isEmpty())
+                                .map(it -> Optional.ofNullable(PipelineRun.storedDag(context, it)))
+                                .anyMatch(dag -> dag.isEmpty() || EarlierRuns.personal(dag.get()));
+        return printed
+                ? Map.of(
+                        DatasetName.of(directory()).uri(),
+                        "steps may have printed personal values, and an approved erasure finds"
+                                + " only those that source files still have")
+                : Map.of();
+    }
+
+    /**
+     * Overwrites the output of the runs that wrote rows of the person from an input that has since
+     * changed. The exposure is only possible, so the herd's policy must require this.
+     */
+    Erasure.Deleted eraseUnsearchable(String herd, List<SubjectRows.Location> locations)
+            throws IOException {
+        Herd policy = context.need(Barn.class).image().herds().get(herd);
+        RunInputs inputs = RunInputs.of(context, pipelines.versions(), List.of());
+        int lines = 0;
+        for (SubjectRows.Location location : locations) {
+            PipelineRun by = location.by();
+            if (by != null
+                    && location.held().isEmpty()
+                    && policy != null
+                    && policy.approvesPossibleExposures()
+                    && inputs.changed(by).filter(it -> !it.isEmpty()).isPresent()) {
+                lines += overwrite(by.run());
+            }
+        }
+        return new Erasure.Deleted("text", directory().toString(), lines);
+    }
+
+    private int overwrite(RunRecord run) throws IOException {
+        int lines = 0;
+        for (Path file : files(run)) {
+            try {
+                lines +=
+                        ReplicatedFiles.mask(
+                                context.replica(),
+                                file,
+                                word -> !word.matches("\\*+"),
+                                TextRedactor::maskOutput);
+            } catch (NoSuchFileException _) {
+                // The output has expired.
+            }
+        }
+        return lines;
+    }
+
+    /** The other files of a run have the server's messages. */
+    private List<Path> files(RunRecord run) {
+        return PersonalValues.files(directory().resolve(run.run())).stream()
+                .filter(it -> it.toString().endsWith(".log") && !Files.isSymbolicLink(it))
+                .toList();
+    }
+
+    private Path directory() {
+        return OutputErasure.directory(context.kernel().home());
+    }
+}
