@@ -241,7 +241,7 @@ final class RingTest {
             assertThat(reader.next()).isTrue();
             Side rest =
                     () -> {
-                        for (char size : batches.toCharArray()) {
+                        for (int size : batches.chars().toArray()) {
                             rows.allocateNew();
                             ((VarCharVector) rows.getVector(0))
                                     .setSafe(0, filled(size == 'L' ? 9_000 : 5, 0));
