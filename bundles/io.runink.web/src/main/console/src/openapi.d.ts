@@ -3472,6 +3472,9 @@ export interface components {
             /** Format: date-time */
             asked: string;
             askedBy: string;
+            assumed: {
+                [key: string]: string;
+            };
             compared: string[];
             deleted: components["schemas"]["ErasureDeleted"][];
             evidence: components["schemas"]["EvidenceEnvelope"];
@@ -3766,6 +3769,7 @@ export interface components {
             tokens: components["schemas"]["BarnClusterToken"][];
         };
         LeakReport: {
+            compared: string[];
             evidence: components["schemas"]["EvidenceEnvelope"];
             /** Format: int32 */
             files: number;

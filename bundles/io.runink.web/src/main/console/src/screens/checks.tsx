@@ -80,6 +80,7 @@ function LeakedValues() {
           {data.leaks.map((it) => <tr key={it.file}><td class="name code">{plain(it.file)}</td><td class="is-wrong">{Object.entries(it.columns).map(([column, values]) => `${plain(column)} (${count(values)})`).join(", ")}</td></tr>)}
         </Table>
       ))}
+      {data && <p class="quiet">Compared columns: {plain(data.compared.join(", ")) || "none"}. Values that the sources no longer have were not compared.</p>}
       <Gaps of={data} />
     </Section>
   );

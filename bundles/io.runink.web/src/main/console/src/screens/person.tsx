@@ -102,7 +102,6 @@ function Places({ of, verb }: { of: Found; verb: Verb }) {
       </Section></div>
       <p class="quiet">Compared columns: {plain(of.compared.join(", ")) || "none"}.</p>
       <Gaps of={of} />
-      {assumed.length > 0 && <div class="block"><Section title="Only assumed to have no personal values"><Table>{assumed.map(([name, reason]) => <tr key={name}><td class="code">{plain(name)}</td><td class="cause">{capital(plain(reason))}</td></tr>)}</Table></Section></div>}
       {verb === "erase" && of.steps && of.steps.length > 0 && (
         <div class="block"><Section title="Erasure steps"><ol class="plainly">{of.steps.map((it) => <li key={it}>{it.startsWith("runi ") ? <span class="code">{plain(it)}</span> : capital(plain(it))}</li>)}</ol></Section></div>
       )}

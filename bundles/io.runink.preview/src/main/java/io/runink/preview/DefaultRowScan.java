@@ -47,10 +47,13 @@ public final class DefaultRowScan implements RowScan {
                 @Step("Look")
                 static List<Said> look(Looked looked) throws Exception {
                     Map<String, String> row = new LinkedHashMap<>();
+                    List<String> nulls = new ArrayList<>();
                     Matcher values = VALUE.matcher(looked.row() == null ? "" : looked.row());
                     while (values.find()) {
                         if (values.group(2) != null) {
                             row.put(text(values.group(1)), text(values.group(2)).strip());
+                        } else {
+                            nulls.add(values.group(1));
                         }
                     }
                     boolean chosen = chosen(row);
@@ -58,6 +61,7 @@ public final class DefaultRowScan implements RowScan {
                     List<Map.Entry<String, String>> cells = new ArrayList<>(row.entrySet());
                     if (%b) {
                         row.forEach((column, value) -> addNested(List.of(column), value, cells));
+                        nulls.forEach(it -> cells.add(Map.entry(text(it), "")));
                     }
                     for (Map.Entry<String, String> it : cells) {
                         String text = said(it.getKey(), it.getValue(), chosen);
@@ -84,10 +88,19 @@ public final class DefaultRowScan implements RowScan {
                         // The keys of a map may be addresses.
                         if (value.length() > 1 && (!name || value.contains("@"))) {
                             paths.forEach(it -> cells.add(Map.entry(it, value)));
+                            String anywhere = paths.getFirst() + "..";
+                            for (String it : paths.subList(1, paths.size())) {
+                                String member = it.substring(it.lastIndexOf('.') + 1);
+                                cells.add(Map.entry(anywhere + member, value));
+                            }
+                            if (name) {
+                                cells.add(Map.entry(anywhere + "@", value));
+                            }
                             addNested(paths, value, cells);
                         }
                         if (name || token.group().equals("{")) {
                             paths.add(paths.getLast() + "." + value);
+                            cells.add(Map.entry(paths.getLast(), ""));
                         }
                     }
                 }

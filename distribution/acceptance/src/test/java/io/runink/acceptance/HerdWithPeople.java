@@ -66,7 +66,8 @@ abstract class HerdWithPeople {
 
                 @Contract(id = "member", version = "1.0.0")
                 @Label(name = "subject-key", value = "id")
-                record Member(String id, Profile profile, @Pii java.util.Map<String, Long> seen) {}
+                record Member(String id, Profile profile, @Pii java.util.Map<String, Long> seen,
+                        java.util.Map<String, Profile> others) {}
 
                 @Step("Address")
                 static Letter address(Person it) { return new Letter(it.note()); }

@@ -2,6 +2,7 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.UUID;
@@ -35,7 +36,9 @@ final class SourceValuesIT extends HerdWithPeople {
     @ValueSource(
             strings = {
                 "'profile': {'aliases': ['x', '%s'], 'state': 'today'}",
-                "'seen': {'%s': 1}"
+                "'seen': {'%s': 1}",
+                "'others': {'a.b': {'aliases': ['%s'], 'state': 'today'}}",
+                "'others': {'%s': {'state': 'today'}}"
             })
     void onlyTheMarkedPartsOfANestedValueCount(String members) throws IOException {
         herd.runi()
@@ -70,10 +73,58 @@ final class SourceValuesIT extends HerdWithPeople {
 
         assertThat(herd.run("compliance", "erase", "42").out())
                 .contains("logs/runs is only assumed");
-        assertThat(erase().required("assumed").toString()).contains("logs/runs");
+        JsonNode plan = erase();
+        assertThat(plan.required("assumed").toString().contains("overwrites")).isEqualTo(strict);
+        assertThat(certificate(plan)).contains("test samples is only assumed");
 
         assertThat(herd.runi().run("runs", "logs", run).exits(0).out().contains("example.com"))
                 .isEqualTo(!strict);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CSV", "FIRST_SHEET", "JSON_DOCUMENT"})
+    void aRenamedColumnIsAGapButAnEmptyOneIsNot(SourceLayout layout) throws Exception {
+        layout.write(folder, "all", "id,email,note\n42," + value + ",x\n");
+        run("masked", source(layout) + MASK);
+        layout.write(folder, "all", "id,email,note\n42,,x\n");
+        assertThat(herd.run("compliance", "leaks").exits(0).out()).contains("columns: none");
+
+        layout.write(folder, "all", "id,mail,note\n42," + value + ",x\n");
+
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("lacks 'email'");
+        assertThat(certificate(erase())).contains("lacks 'email'");
+    }
+
+    @Test
+    void anAbsentMemberIsAGapUntilARunHasReadTheFile() throws IOException {
+        String row =
+                "{\"id\": \"42\", \"seen\": null, \"others\": {}, \"profile\": {\"%s\": [\""
+                        + value
+                        + "\"]}}\n";
+        String tags =
+                "@source(\"json://all.json\", contract=\"Member\")\n@step(\"select\", [\"id\"])\n";
+        herd.runi().write("all.json", row.formatted("aliases"));
+        run("ids", tags);
+        assertThat(herd.run("compliance", "leaks").exits(0).out())
+                .contains("columns: profile.aliases");
+
+        herd.runi().write("all.json", row.formatted("names"));
+        assertThat(herd.run("compliance", "leaks").exits(1).out())
+                .contains("lacks 'profile.aliases',");
+
+        run("ids", tags);
+        herd.run("compliance", "leaks").exits(0);
+    }
+
+    @Test
+    void aColumnThatOneFileOfAPatternLacksIsAGap() throws IOException {
+        herd.runi().write("in/a.csv", "id,email,note\n7,,\n");
+        herd.runi().write("in/b.csv", "id,email,note\n42," + value + ",\n");
+        run("masked", PEOPLE.replace("people", "in/*") + MASK);
+
+        herd.runi().write("in/b.csv", "id,mail,note\n42," + value + ",\n");
+
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("lacks 'email'");
     }
 
     @Test
@@ -114,6 +165,10 @@ final class SourceValuesIT extends HerdWithPeople {
         Files.move(folder.resolve("renamed.csv"), folder.resolve("former.csv"));
         assertThat(run("ids", "@source(\"csv://former.csv\", contract=\"Bare\")\n"))
                 .contains("RNK-SLICE-054");
+    }
+
+    private String certificate(JsonNode plan) {
+        return herd.runi().run("compliance", "approve", plan.required("request").asText()).out();
     }
 
     private static String source(SourceLayout layout) {

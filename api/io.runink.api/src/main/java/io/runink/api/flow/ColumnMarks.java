@@ -52,7 +52,7 @@ public final class ColumnMarks {
 
     /**
      * Returns the paths from a column to its innermost personal parts. A member's mark also marks
-     * what encloses it, so the outer marks are ignored. A path ends at a map.
+     * what encloses it, so the outer marks are ignored.
      */
     public static List<List<Field>> paths(Field column, Collection<Contract> contracts) {
         return paths(List.of(column), contracts);
@@ -79,7 +79,7 @@ public final class ColumnMarks {
 
     private static DataType item(DataType type) {
         DataType element = type.element();
-        return type.kind() == DataType.Kind.LIST && element != null ? item(element) : type;
+        return element != null ? item(element) : type;
     }
 
     /** Returns whether any column of one of a pipeline's contracts is personal or masked. */

@@ -3,12 +3,14 @@ package io.runink.service.compliance;
 import io.runink.service.provenance.Erasure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of an erasure. The person and the users are keyed digests.
  *
  * @param left the data that others must delete, or that was not searched
+ * @param assumed the places that have no data of the person only under an assumption, with reasons
  */
 public record ErasureCertificate(
         String id,
@@ -25,6 +27,7 @@ public record ErasureCertificate(
         List<RewrittenFile> files,
         List<RemainingData> left,
         List<String> missing,
+        Map<String, String> assumed,
         EvidenceEnvelope evidence)
         implements SignedReport {
 

@@ -23,7 +23,10 @@ public interface RowScan {
      *     which normalizes a name as sources do
      * @param options the source options that select and parse the rows, as a DAG has them
      * @param nested whether the code also receives each value inside JSON, once for every enclosing
-     *     path, such as {@code buyer} and {@code buyer.email}
+     *     path, such as {@code buyer} and {@code buyer.email}. A member at any depth is also named
+     *     {@code buyer..email}, and a key that looks like an address {@code buyer..@}. Each null
+     *     column and member yields an empty value, as does each object, under its path with a dot
+     *     and an opening brace
      */
     record Scan(
             String herd,

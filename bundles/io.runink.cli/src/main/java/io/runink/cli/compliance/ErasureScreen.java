@@ -98,8 +98,7 @@ final class ErasureScreen {
                                 .formatted(out.shown(it.name()), plan.assumed().get(it.dataset())));
             }
         }
-        others.forEach((place, why) ->
-                out.line(place + " is only assumed to have no data of this person: " + why + "."));
+        assumed(others);
         if (!plan.certify()) {
             steps(plan, column);
         } else if (plan.count(TargetState.ERASABLE) > 0) {
@@ -112,6 +111,11 @@ final class ErasureScreen {
             out.line("The erasure is not certified, because the search is incomplete.");
         }
         out.missing(plan);
+    }
+
+    private void assumed(Map<String, String> reasons) {
+        reasons.forEach((place, why) ->
+                out.line(place + " is only assumed to have no data of this person: " + why + "."));
     }
 
     private void steps(ErasurePlan plan, String column) {
@@ -175,8 +179,9 @@ final class ErasureScreen {
         if (!certificate.compared().isEmpty()) {
             compared(certificate.compared());
         }
+        assumed(certificate.assumed());
         if (certificate.passed()) {
-            out.line("No data of this person remains.");
+            out.line("No data of this person remains, if this assumption holds.");
         } else if (!certificate.left().isEmpty()) {
             Table left = new Table("REMAINING", " ROWS", "WHERE", "DELETED BY");
             for (RemainingData it : certificate.left()) {

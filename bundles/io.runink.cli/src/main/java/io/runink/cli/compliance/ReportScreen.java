@@ -190,6 +190,10 @@ record ReportScreen(Session session) {
                 ("Searched %d files of logs, lineage, history, rejected rows and tests for %d"
                                 + " personal values.")
                         .formatted(report.files(), report.values()));
+        line(
+                "Compared columns: "
+                        + (report.compared().isEmpty() ? "none" : joined(report.compared()))
+                        + ". Values that the sources no longer have were not compared.");
         if (report.leaks().isEmpty()) {
             line("No leaks found.");
         } else {

@@ -15,6 +15,7 @@ import io.runink.compliance.erasure.SubjectRows.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
+import io.runink.compliance.pipeline.AbsentColumns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -64,7 +65,7 @@ final class Eraser {
     private final OutputFiles files;
     private final Runnable fence;
 
-    /** Files that could not be changed. */
+    /** Files that could not be searched or changed. */
     private final List<Erasure.Left> unchanged = new ArrayList<>();
 
     private Erasure erasure;
@@ -105,6 +106,9 @@ final class Eraser {
             commit();
             SubjectValueSearch search = new SubjectValueSearch(context, key, all.readers());
             PersonalValues words = search.words();
+            new AbsentColumns(context)
+                    .in(all, it -> !key.excludes(it))
+                    .forEach((uri, why) -> unchanged.add(Erasure.Left.unsearched(uri, why)));
             SubjectRows rows = find();
             // This comes first, because only the rows show which runs have read the person.
             deleted(

@@ -370,6 +370,7 @@ public record ErasureRequests(ServiceContext context) {
                                         files,
                                         left,
                                         all.missing(),
+                                        PrintedOutput.TEXT,
                                         evidence));
     }
 }

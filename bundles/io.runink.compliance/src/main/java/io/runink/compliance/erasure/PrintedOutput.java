@@ -32,7 +32,18 @@ import java.util.Set;
  */
 record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
-    /** Returns the assumption of a certificate by location; empty if nothing was printed. */
+    /** What every approval assumes. It is constant, so a certificate can be printed again. */
+    static final Map<String, String> TEXT =
+            Map.of(
+                    "Text in logs, reports and test samples",
+                    "it was searched only for the words that the person's source rows had at the"
+                            + " approval, in the innermost columns and members marked as personal");
+
+    private static final String OVERWRITES =
+            ". It also irreversibly overwrites all that a run printed if that run wrote or rejected"
+                    + " rows of the person, and an input file has since been modified or removed";
+
+    /** Returns the assumption of a plan by location; empty if nothing was printed. */
     Map<String, String> assumption() {
         Set<String> herds = Set.copyOf(pipelines.herds());
         boolean elsewhere =
@@ -52,7 +63,8 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                 ? Map.of(
                         DatasetName.of(directory()).uri(),
                         "steps may have printed personal values, and an approved erasure finds"
-                                + " only those that source files still have")
+                                + " only those that source files still have"
+                                + (herds.stream().anyMatch(this::strict) ? OVERWRITES : ""))
                 : Map.of();
     }
 
@@ -62,20 +74,23 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
      */
     Erasure.Deleted eraseUnsearchable(String herd, List<SubjectRows.Location> locations)
             throws IOException {
-        Herd policy = context.need(Barn.class).image().herds().get(herd);
         RunInputs inputs = RunInputs.of(context, pipelines.versions(), List.of());
         int lines = 0;
         for (SubjectRows.Location location : locations) {
             PipelineRun by = location.by();
             if (by != null
                     && location.held().isEmpty()
-                    && policy != null
-                    && policy.approvesPossibleExposures()
+                    && strict(herd)
                     && inputs.changed(by).filter(it -> !it.isEmpty()).isPresent()) {
                 lines += overwrite(by.run());
             }
         }
         return new Erasure.Deleted("text", directory().toString(), lines);
+    }
+
+    private boolean strict(String herd) {
+        Herd policy = context.need(Barn.class).image().herds().get(herd);
+        return policy != null && policy.approvesPossibleExposures();
     }
 
     private int overwrite(RunRecord run) throws IOException {

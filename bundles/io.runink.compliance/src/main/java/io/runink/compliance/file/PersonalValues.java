@@ -61,6 +61,11 @@ public record PersonalValues(String salt, Map<String, String> columns) {
                 && WORD.matcher(text).results().anyMatch(it -> column(it.group()) != null);
     }
 
+    /** Excludes a word from the search. */
+    public void remove(String word) {
+        columns.remove(digest(word.getBytes(StandardCharsets.UTF_8)));
+    }
+
     private String digest(byte[] word) {
         MessageDigest sha256 = Sha256.create();
         sha256.update(salt.getBytes(StandardCharsets.UTF_8));

@@ -65,6 +65,18 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
                 .orElse(List.of());
     }
 
+    /** Returns the files that a run has read from a source, and that now have other content. */
+    List<Path> edited(PipelineRun by, Node.Source source) throws IOException {
+        List<Path> edited = new ArrayList<>();
+        for (InputFile file : files(by, source)) {
+            Path path = Path.of(file.path());
+            if (Files.isRegularFile(path) && changed(file, path, context.need(ErasureLog.class))) {
+                edited.add(path);
+            }
+        }
+        return edited;
+    }
+
     /** Returns whether a run has read one of these rows from a source. */
     public boolean include(PipelineRun by, Node.Source source, Set<RowSearch.Found> rows)
             throws IOException {

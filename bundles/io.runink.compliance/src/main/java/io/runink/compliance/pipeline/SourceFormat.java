@@ -1,6 +1,7 @@
 package io.runink.compliance.pipeline;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLayout;
@@ -12,7 +13,10 @@ import io.runink.spi.connector.ColumnNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** How a source reads its files. A scan must read them in the same way to see the same values. */
 public record SourceFormat(PipelineRun by, Node.Source source) {
@@ -77,9 +81,60 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
 
     /** Returns the names that a scan may see for personal values, including nested ones. */
     public Stream<String> personal() {
+        return personalPaths().flatMap(it -> inMap(it) ? atAnyDepth(it) : dotted(it));
+    }
+
+    /** The keys of a map are data, so its members are matched only by name. */
+    private Stream<String> atAnyDepth(List<Field> path) {
+        return dotted(path.subList(0, 1))
+                .flatMap(column ->
+                        Stream.concat(spellings(path.getLast()), Stream.of("@"))
+                                .map(it -> column + ".." + it));
+    }
+
+    private static boolean inMap(List<Field> path) {
+        return path.subList(0, path.size() - 1).stream().anyMatch(it -> hasMap(it.type()));
+    }
+
+    private static boolean hasMap(@Nullable DataType type) {
+        return type != null && (type.kind() == DataType.Kind.MAP || hasMap(type.element()));
+    }
+
+    /** Returns the names that {@link #personalExcept} needs. */
+    Stream<String> structure() {
+        return enclosingPaths().flatMap(it -> Stream.concat(dotted(it), parentObject(it)));
+    }
+
+    /** Returns the personal paths and their prefixes, up to the first map. */
+    private Stream<List<Field>> enclosingPaths() {
+        return personalPaths()
+                .flatMap(it -> IntStream.rangeClosed(1, it.size()).mapToObj(n -> it.subList(0, n)))
+                .filter(it -> !inMap(it))
+                .distinct();
+    }
+
+    private Stream<String> parentObject(List<Field> path) {
+        return path.size() == 1
+                ? Stream.empty()
+                : dotted(path.subList(0, path.size() - 1)).map(it -> it + ".{");
+    }
+
+    /**
+     * Returns the personal columns and members that have none of these normalized names. A member
+     * is not expected if its parent is always null or an empty list.
+     */
+    List<String> personalExcept(List<String> names) {
+        Predicate<String> seen = it -> names.contains(ColumnNames.fold(it));
+        return enclosingPaths()
+                .filter(it -> it.size() == 1 || parentObject(it).anyMatch(seen))
+                .filter(it -> dotted(it).noneMatch(seen))
+                .map(it -> String.join(".", it.stream().map(ColumnNames::sourceName).toList()))
+                .toList();
+    }
+
+    private Stream<List<Field>> personalPaths() {
         return contract().fields().stream()
-                .flatMap(it -> ColumnMarks.paths(it, by.dag().contracts()).stream())
-                .flatMap(this::dotted);
+                .flatMap(it -> ColumnMarks.paths(it, by.dag().contracts()).stream());
     }
 
     private Stream<String> dotted(List<Field> path) {

@@ -61,6 +61,7 @@ public record LeakScan(ServiceContext context) {
                         evidence ->
                                 new LeakReport(
                                         sources,
+                                        read.compared(),
                                         values.columns().size(),
                                         searched,
                                         leaks,

@@ -9,6 +9,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.pipeline.AbsentColumns;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Salted digests of the personal values that runs have read, and could have leaked. */
 final class SourceValues {
@@ -61,6 +63,7 @@ final class SourceValues {
 
     private final ServiceContext context;
     private final PersonalValues values = PersonalValues.none();
+    private final Set<String> compared = new TreeSet<>();
 
     /** Every source of personal data, with the reason to report unless its values are read. */
     private final Map<String, String> scope = new HashMap<>();
@@ -75,7 +78,12 @@ final class SourceValues {
         this.context = context;
         all.list().forEach(it -> add(it, true));
         // The values of a file that was deleted since are unknown, like those of deleted rows.
-        all.earlier().stream().filter(this::hasInputs).forEach(it -> add(it, false));
+        for (PipelineRun by : all.earlier()) {
+            by.dag()
+                    .nodes(Node.Source.class)
+                    .filter(it -> exists(by.dataset(context, it)))
+                    .forEach(it -> add(by, it, false));
+        }
         all.others().stream()
                 .filter(it -> it.selectable() && exists(it.by().dataset(context, it.node())))
                 .forEach(it -> add(it.by(), it.node(), false));
@@ -86,6 +94,9 @@ final class SourceValues {
                 coverage.checked(uri);
             }
         });
+        new AbsentColumns(context).in(all, _ -> true).forEach(unsearched::putIfAbsent);
+        // A source without a header line may read one as a row.
+        all.identifiers().forEach(values::remove);
         coverage.unchecked().forEach(unsearched::putIfAbsent);
     }
 
@@ -96,6 +107,11 @@ final class SourceValues {
     /** Returns the URIs of the datasets whose values were requested. */
     List<String> sources() {
         return readable.keySet().stream().sorted().toList();
+    }
+
+    /** Returns the names of the columns that have a searchable value. */
+    List<String> compared() {
+        return List.copyOf(compared);
     }
 
     /** Returns the sources and runs whose values are not all known, with the reasons. */
@@ -187,7 +203,10 @@ final class SourceValues {
             RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
             found.values().stream()
                     .map(line -> line.split(" ", 2))
-                    .forEach(parts -> values.columns().put(parts[0], parts[1]));
+                    .forEach(parts -> {
+                        values.columns().put(parts[0], parts[1]);
+                        compared.add(parts[1]);
+                    });
             return found.complete();
         } catch (RuninkException e) {
             String code = e.problems().getFirst().code();
@@ -202,13 +221,6 @@ final class SourceValues {
             unsearched.put(uri, "reading it failed with " + code);
             return false;
         }
-    }
-
-    private boolean hasInputs(PipelineRun by) {
-        return by.dag()
-                .nodes(Node.Source.class)
-                .map(it -> by.dataset(context, it))
-                .anyMatch(SourceValues::exists);
     }
 
     private static boolean exists(DatasetName dataset) {

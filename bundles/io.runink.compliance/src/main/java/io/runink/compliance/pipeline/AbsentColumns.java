@@ -1,0 +1,111 @@
+package io.runink.compliance.pipeline;
+
+import io.runink.api.contract.Contract;
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.dag.Node;
+import io.runink.api.error.RuninkException;
+import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.file.PersonalValues;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.file.AtomicFile;
+import io.runink.service.preview.RowScan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Finds the personal columns that a source has lost since its latest run. The run may have leaked
+ * their values, and a search of text cannot obtain them anymore.
+ */
+public record AbsentColumns(ServiceContext context) {
+
+    /** A column of sparse JSON that first occurs in a later row is reported as absent. */
+    private static final long ROWS_MAX = 10_000;
+
+    /** Each scan starts a slice, so more files than this are scanned together. */
+    private static final int FILES_MAX = 20;
+
+    /** Other names are replaced, because the keys of a map may be personal. */
+    @SuppressWarnings("InlineFormatString")
+    private static final String NAMES =
+            """
+            class Names {
+                // The ID %s keeps a reused slice from sharing this set between scans.
+                static final Set<String> SEEN = java.util.concurrent.ConcurrentHashMap.newKeySet();
+            }
+            String name = Set.of(%s).contains(fold(column)) ? fold(column) : "-";
+            return Names.SEEN.add(name) ? name : null;
+            """;
+
+    /**
+     * Returns the gaps of a search, by the URI of the source.
+     *
+     * @param searched selects the contracts whose values the search needs
+     */
+    public Map<String, String> in(VisiblePipelines pipelines, Predicate<Contract> searched) {
+        Map<String, String> gaps = new TreeMap<>();
+        for (PipelineRun by : pipelines.list()) {
+            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+                SourceFormat format = new SourceFormat(by, source);
+                if (searched.test(format.contract()) && format.personal().findAny().isPresent()) {
+                    changed(by, source).stream()
+                            .flatMap(it -> gap(format, it).stream())
+                            .findFirst()
+                            .ifPresent(it -> gaps.put(by.dataset(context, source).uri(), it));
+                }
+            }
+        }
+        return gaps;
+    }
+
+    /** Returns the URIs to scan. An unchanged file has the columns that the run saw. */
+    private List<String> changed(PipelineRun by, Node.Source source) {
+        DatasetName dataset = by.dataset(context, source);
+        if (!dataset.local() || DatasetFiles.of(Path.of(dataset.name())).isEmpty()) {
+            return List.of();
+        }
+        try {
+            List<Path> files = RunInputs.of(context, List.of(), List.of()).edited(by, source);
+            return files.size() > FILES_MAX
+                    ? List.of(by.uris(source))
+                    : files.stream().map(it -> by.scheme(source) + "://" + it).toList();
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(dataset.name(), e);
+        }
+    }
+
+    private Optional<String> gap(SourceFormat format, String uri) {
+        PipelineRun by = format.by();
+        RowScan.Scan scan =
+                new RowScan.Scan(
+                        by.run().herd(),
+                        by.workspace(context),
+                        uri,
+                        ROWS_MAX,
+                        "return false;",
+                        NAMES.formatted(
+                                UUID.randomUUID(), PersonalValues.literals(format.structure())),
+                        format.options(),
+                        true);
+        List<String> seen;
+        try {
+            seen = context.need(RowScan.class).scan(context.caller(), scan).values();
+        } catch (RuninkException e) {
+            // Only the code is reported: the message may quote a file.
+            return Optional.of("reading it failed with " + e.problems().getFirst().code());
+        }
+        List<String> absent = format.personalExcept(seen);
+        if (seen.isEmpty() || absent.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("it lacks '%s', so text was not searched for those values; restore the name in the"
+                                + " file, or update the contract and run '%s' again")
+                        .formatted(String.join("', '", absent), by.run().scenario()));
+    }
+}
