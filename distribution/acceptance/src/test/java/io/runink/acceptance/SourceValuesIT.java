@@ -117,6 +117,27 @@ final class SourceValuesIT extends HerdWithPeople {
     }
 
     @Test
+    void onlyAnotherErasureResolvesARenamedColumn() throws IOException {
+        herd.runi().write("reports/sent.txt", value);
+        herd.runi().write("people.csv", "id,mail,note\n42," + value + ",\n");
+        run("masked", PEOPLE + MASK);
+        assertThat(herd.run("compliance", "leaks").exits(1).out()).contains("lacks 'email'");
+        assertThat(erase().required("unsearched").toString()).contains("lacks 'email'");
+
+        herd.runi().write("people.csv", "id,email,note\n7,,\n");
+        assertThat(herd.run("compliance", "erase", "42", "--certify").exits(1).out())
+                .contains("did not search text");
+
+        herd.runi().write("people.csv", "id,email,note\n42," + value + ",\n");
+        erase();
+        herd.runi().write("people.csv", "id,note\n7,\n");
+        run("masked", PEOPLE + MASK);
+        assertThat(folder.resolve("reports/sent.txt")).content().doesNotContain(value);
+        herd.run("compliance", "erase", "42", "--certify").exits(0);
+        herd.run("compliance", "leaks").exits(0);
+    }
+
+    @Test
     void aColumnThatOneFileOfAPatternLacksIsAGap() throws IOException {
         herd.runi().write("in/a.csv", "id,email,note\n7,,\n");
         herd.runi().write("in/b.csv", "id,email,note\n42," + value + ",\n");

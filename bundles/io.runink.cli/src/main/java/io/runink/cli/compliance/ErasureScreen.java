@@ -104,9 +104,7 @@ final class ErasureScreen {
         } else if (plan.count(TargetState.ERASABLE) > 0) {
             out.line("Rows of this person remain.");
         } else if (plan.erased()) {
-            out.line(
-                    "No erasable data of this person remains"
-                            + (plan.assumed().isEmpty() ? "." : ", if these assumptions hold."));
+            out.line("No erasable data of this person remains, if these assumptions hold.");
         } else {
             out.line("The erasure is not certified, because the search is incomplete.");
         }

@@ -195,7 +195,7 @@ record ReportScreen(Session session) {
                         + (report.compared().isEmpty() ? "none" : joined(report.compared()))
                         + ". Values that the sources no longer have were not compared.");
         if (report.leaks().isEmpty()) {
-            line("No leaks found.");
+            line("No leaks found" + (report.complete() ? "." : ", but the search is incomplete."));
         } else {
             Table table = new Table("FILE", "CONTAINS VALUES OF");
             for (LeakedValues leak : report.leaks()) {

@@ -15,7 +15,6 @@ import io.runink.compliance.erasure.SubjectRows.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
-import io.runink.compliance.pipeline.AbsentColumns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -106,9 +105,7 @@ final class Eraser {
             commit();
             SubjectValueSearch search = new SubjectValueSearch(context, key, all.readers());
             PersonalValues words = search.words();
-            new AbsentColumns(context)
-                    .in(all, it -> !key.excludes(it))
-                    .forEach((uri, why) -> unchanged.add(Erasure.Left.unsearched(uri, why)));
+            unchanged.addAll(new TextGaps(context, all, key).ofApproval());
             SubjectRows rows = find();
             // This comes first, because only the rows show which runs have read the person.
             deleted(

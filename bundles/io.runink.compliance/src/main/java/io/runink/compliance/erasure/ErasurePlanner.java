@@ -133,6 +133,7 @@ public record ErasurePlanner(ServiceContext context) {
 
     private Map<String, String> assumed(List<Location> locations, VisiblePipelines all) {
         Map<String, String> assumed = new TreeMap<>(new PrintedOutput(context, all).assumption());
+        assumed.putAll(PrintedOutput.TEXT);
         for (Location location : locations) {
             PipelineRun by = location.by();
             if (by != null
@@ -170,8 +171,11 @@ public record ErasurePlanner(ServiceContext context) {
         targets.forEach(it -> counts.merge(it.state().text(), (long) it.rows(), Long::sum));
         List<String> steps =
                 steps(key, rows.datasets(), rows.conditions(), rows.found()::reloadedBy);
+        Map<String, String> unsearched = unsearched(rows, new TextGaps(context, all, key), query);
         boolean erased =
-                counts.getOrDefault(TargetState.ERASABLE.text(), 0L) == 0 && rows.complete();
+                counts.getOrDefault(TargetState.ERASABLE.text(), 0L) == 0
+                        && rows.complete()
+                        && unsearched.isEmpty();
         return new EvidenceSigner(context)
                 .sign(
                         query.certify() ? "erased" : "erase",
@@ -183,13 +187,21 @@ public record ErasurePlanner(ServiceContext context) {
                                         steps,
                                         key.describe(rows.compared()),
                                         rows.searched(),
-                                        rows.unsearched(),
+                                        unsearched,
                                         all.missing(),
                                         assumed(rows.datasets(), all),
                                         erased,
                                         id,
                                         query.certify(),
                                         evidence));
+    }
+
+    private Map<String, String> unsearched(SubjectRows rows, TextGaps text, ErasureQuery query) {
+        Map<String, String> gaps =
+                new TreeMap<>(
+                        query.certify() ? text.unresolved(erasures(text.key())) : text.current());
+        gaps.putAll(rows.unsearched());
+        return gaps;
     }
 
     private ErasureTarget target(Location location, SubjectKey key) {

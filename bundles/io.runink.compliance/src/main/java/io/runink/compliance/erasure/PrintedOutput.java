@@ -32,12 +32,12 @@ import java.util.Set;
  */
 record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
-    /** What every approval assumes. It is constant, so a certificate can be printed again. */
+    /** Applies to every erasure. It is constant, so a certificate can be printed again. */
     static final Map<String, String> TEXT =
             Map.of(
                     "Text in logs, reports and test samples",
-                    "it was searched only for the words that the person's source rows had at the"
-                            + " approval, in the innermost columns and members marked as personal");
+                    "only an approval searches it, and only for the words that the person's source"
+                            + " rows then have in marked columns, or in their marked members");
 
     private static final String OVERWRITES =
             ". It also irreversibly overwrites all that a run printed if that run wrote or rejected"

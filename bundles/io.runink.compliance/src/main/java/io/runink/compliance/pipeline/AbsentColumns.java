@@ -5,6 +5,7 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.run.RunReport;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
@@ -19,8 +20,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Finds the personal columns that a source has lost since its latest run. The run may have leaked
- * their values, and a search of text cannot obtain them anymore.
+ * Finds the personal columns that a source has lost. Earlier runs may have leaked their values, and
+ * a search of text cannot obtain them anymore.
  */
 public record AbsentColumns(ServiceContext context) {
 
@@ -30,7 +31,7 @@ public record AbsentColumns(ServiceContext context) {
     /** Each scan starts a slice, so more files than this are scanned together. */
     private static final int FILES_MAX = 20;
 
-    /** Other names are replaced, because the keys of a map may be personal. */
+    /** Undeclared names may be personal, so members become "-" and columns "_". */
     @SuppressWarnings("InlineFormatString")
     private static final String NAMES =
             """
@@ -38,7 +39,10 @@ public record AbsentColumns(ServiceContext context) {
                 // The ID %s keeps a reused slice from sharing this set between scans.
                 static final Set<String> SEEN = java.util.concurrent.ConcurrentHashMap.newKeySet();
             }
-            String name = Set.of(%s).contains(fold(column)) ? fold(column) : "-";
+            String name = fold(column);
+            if (!Set.of(%s).contains(name)) {
+                name = Set.of(%2$s).contains(name.replaceFirst("[.].*", "")) ? "-" : "_";
+            }
             return Names.SEEN.add(name) ? name : null;
             """;
 
@@ -52,10 +56,16 @@ public record AbsentColumns(ServiceContext context) {
         for (PipelineRun by : pipelines.list()) {
             for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
                 SourceFormat format = new SourceFormat(by, source);
-                if (searched.test(format.contract()) && format.personal().findAny().isPresent()) {
+                if (searched.test(format.contract())
+                        && format.personal().findAny().isPresent()
+                        && exists(by.dataset(context, source))) {
                     changed(by, source).stream()
-                            .flatMap(it -> gap(format, it).stream())
+                            .flatMap(it -> gap(format, it, false).stream())
                             .findFirst()
+                            .or(() ->
+                                    warned(by)
+                                            ? gap(format, by.uris(source), true)
+                                            : Optional.empty())
                             .ifPresent(it -> gaps.put(by.dataset(context, source).uri(), it));
                 }
             }
@@ -63,23 +73,36 @@ public record AbsentColumns(ServiceContext context) {
         return gaps;
     }
 
-    /** Returns the URIs to scan. An unchanged file has the columns that the run saw. */
+    private static boolean exists(DatasetName dataset) {
+        return dataset.local() && !DatasetFiles.of(Path.of(dataset.name())).isEmpty();
+    }
+
+    /** Returns whether a run has warned that the columns of a source differ from its contract. */
+    private static boolean warned(PipelineRun by) {
+        RunReport report = by.run().report();
+        return report != null
+                && report.warnings().stream().anyMatch(it -> it.code().equals("RNK-SOURCE-003"));
+    }
+
+    /** Returns the URIs of the files that have changed since a run read them. */
     private List<String> changed(PipelineRun by, Node.Source source) {
-        DatasetName dataset = by.dataset(context, source);
-        if (!dataset.local() || DatasetFiles.of(Path.of(dataset.name())).isEmpty()) {
-            return List.of();
-        }
         try {
             List<Path> files = RunInputs.of(context, List.of(), List.of()).edited(by, source);
             return files.size() > FILES_MAX
                     ? List.of(by.uris(source))
                     : files.stream().map(it -> by.scheme(source) + "://" + it).toList();
         } catch (IOException e) {
-            throw AtomicFile.unreadable(dataset.name(), e);
+            throw AtomicFile.unreadable(by.uris(source), e);
         }
     }
 
-    private Optional<String> gap(SourceFormat format, String uri) {
+    /**
+     * Describes the personal columns that files lack.
+     *
+     * @param accepted whether a run has read the files as they are. A column may then always have
+     *     been absent, so it counts only if an undeclared one may have replaced it
+     */
+    private Optional<String> gap(SourceFormat format, String uri, boolean accepted) {
         PipelineRun by = format.by();
         RowScan.Scan scan =
                 new RowScan.Scan(
@@ -100,7 +123,7 @@ public record AbsentColumns(ServiceContext context) {
             return Optional.of("reading it failed with " + e.problems().getFirst().code());
         }
         List<String> absent = format.personalExcept(seen);
-        if (seen.isEmpty() || absent.isEmpty()) {
+        if (seen.isEmpty() || absent.isEmpty() || (accepted && !seen.contains("_"))) {
             return Optional.empty();
         }
         return Optional.of(

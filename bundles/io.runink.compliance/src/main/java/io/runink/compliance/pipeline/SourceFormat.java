@@ -100,9 +100,11 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
         return type != null && (type.kind() == DataType.Kind.MAP || hasMap(type.element()));
     }
 
-    /** Returns the names that {@link #personalExcept} needs. */
+    /** Returns the names of all columns, and of the members that {@link #personalExcept} needs. */
     Stream<String> structure() {
-        return enclosingPaths().flatMap(it -> Stream.concat(dotted(it), parentObject(it)));
+        return Stream.concat(
+                scanned(contract().fields().stream()),
+                enclosingPaths().flatMap(it -> Stream.concat(dotted(it), parentObject(it))));
     }
 
     /** Returns the personal paths and their prefixes, up to the first map. */
@@ -124,8 +126,10 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
      * is not expected if its parent is always null or an empty list.
      */
     List<String> personalExcept(List<String> names) {
+        List<String> optional = source.options().getOrDefault("optional-columns", List.of());
         Predicate<String> seen = it -> names.contains(ColumnNames.fold(it));
         return enclosingPaths()
+                .filter(it -> !optional.contains(it.getFirst().name()))
                 .filter(it -> it.size() == 1 || parentObject(it).anyMatch(seen))
                 .filter(it -> dotted(it).noneMatch(seen))
                 .map(it -> String.join(".", it.stream().map(ColumnNames::sourceName).toList()))

@@ -1,0 +1,49 @@
+package io.runink.compliance.erasure;
+
+import io.runink.compliance.pipeline.AbsentColumns;
+import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.provenance.Erasure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** The sources whose values an approval cannot erase from text. */
+record TextGaps(ServiceContext context, VisiblePipelines pipelines, SubjectKey key) {
+
+    /** It is stored with an erasure, and identifies these gaps among its others. */
+    private static final String AGAIN =
+            "request the erasure again before the source rows are deleted";
+
+    /** Returns the gaps that an approval would have now, by source. */
+    Map<String, String> current() {
+        return new AbsentColumns(context).in(pipelines, it -> !key.excludes(it));
+    }
+
+    List<Erasure.Left> ofApproval() {
+        return current().entrySet().stream()
+                .map(it -> Erasure.Left.unsearched(it.getKey(), it.getValue() + "; then " + AGAIN))
+                .toList();
+    }
+
+    /** Returns the gaps that the person's last finished erasure has left in each herd. */
+    Map<String, String> unresolved(List<Erasure> erasures) {
+        Map<String, Erasure> last = new TreeMap<>();
+        erasures.stream()
+                .filter(it -> it.approved() != null && it.finished() != null)
+                .filter(it -> pipelines.herds().contains(it.herd()))
+                .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.finished())))
+                .forEach(it -> last.put(it.herd(), it));
+        Map<String, String> gaps = new TreeMap<>();
+        for (Erasure erasure : last.values()) {
+            String reason = "erasure " + erasure.id() + " did not search text for all its values; ";
+            erasure.left().stream()
+                    .filter(it -> it.why().contains(AGAIN))
+                    .forEach(it -> gaps.put(it.dataset(), reason + AGAIN));
+        }
+        return gaps;
+    }
+}
