@@ -17,9 +17,9 @@ final class FreshInstallation {
     private static final String SETTINGS =
             """
             <settings>
-              <localRepository>%s</localRepository>
+              <localRepository>%1$s</localRepository>
               <profiles><profile><id>build</id>
-                <repositories><repository>%s</repository></repositories>
+                <repositories><repository>%3$s</repository><repository>%2$s</repository></repositories>
                 <pluginRepositories><pluginRepository>%2$s</pluginRepository></pluginRepositories>
               </profile></profiles>
               <activeProfiles><activeProfile>build</activeProfile></activeProfiles>
@@ -28,7 +28,7 @@ final class FreshInstallation {
 
     private static final String REPOSITORY =
             """
-            <id>build</id><url>%s</url>
+            <id>%s</id><url>%s</url>
             <releases><checksumPolicy>ignore</checksumPolicy></releases>
             <snapshots><enabled>false</enabled></snapshots>
             """;
@@ -49,7 +49,10 @@ final class FreshInstallation {
                         folder.resolve("settings.xml"),
                         SETTINGS.formatted(
                                 folder.resolve("repository"),
-                                REPOSITORY.formatted(offered.toUri())));
+                                REPOSITORY.formatted("build", offered.toUri()),
+                                // It comes first, because the other may have cached an older API.
+                                REPOSITORY.formatted(
+                                        "shipped", Runi.distribution().resolve("maven").toUri())));
         Path maven = tools.resolve("mvn");
         Files.writeString(
                 maven,
