@@ -616,6 +616,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/config/{service}/trial": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Compare the rows of two values
+         * @description Requires the action `node.write`. The equivalent command is `runi config try`.
+         */
+        post: operations["trySetting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/connections": {
         parameters: {
             query?: never;
@@ -2881,8 +2901,17 @@ export interface components {
         };
         /** @enum {string} */
         ChangeKindName: "column" | "type" | "rule" | "missing" | "privacy" | "order" | "step" | "description";
+        ChangedCell: {
+            actual: string | null;
+            column: string;
+            expected: string | null;
+        };
         ChangedPlugin: {
             plugin: components["schemas"]["PluginSummary"];
+        };
+        ChangedRow: {
+            cells: components["schemas"]["ChangedCell"][];
+            key: string;
         };
         ChannelList: {
             channels: components["schemas"]["AlertChannel"][];
@@ -3636,6 +3665,12 @@ export interface components {
             golden: string;
             status: components["schemas"]["GoldenStatus"];
         };
+        GoldenResult: {
+            folder: string;
+            outputs: components["schemas"]["OutputDiff"][];
+            scenario: string;
+            status: components["schemas"]["GoldenStatus"];
+        };
         /** @enum {string} */
         GoldenStatus: "same" | "differs" | "updated" | "failed";
         HerdDetail: {
@@ -3708,6 +3743,11 @@ export interface components {
             slicePerStep: boolean;
             /** Format: int32 */
             weight: number;
+        };
+        HerdValue: {
+            herd: string;
+            /** Format: int64 */
+            value: number;
         };
         HomeRetention: {
             bounded: boolean;
@@ -3958,6 +3998,16 @@ export interface components {
         };
         /** @enum {string} */
         NoticeKindName: "failed" | "late" | "held" | "quarantine" | "recovered" | "flood" | "test" | "rejected" | "succeeded";
+        OutputDiff: {
+            /** Format: int64 */
+            came: number;
+            changed: components["schemas"]["ChangedRow"][];
+            /** Format: int64 */
+            expected: number;
+            missing: string[];
+            name: string;
+            unexpected: string[];
+        };
         OutputLineage: {
             columns: {
                 [key: string]: components["schemas"]["ColumnOrigin"][];
@@ -4566,6 +4616,9 @@ export interface components {
             rows: components["schemas"]["RunReportRows"] | null;
             run: string;
             scenario: string;
+            settings: {
+                [key: string]: string;
+            };
             /** Format: date-time */
             started: string;
             status: components["schemas"]["RunStatusName"];
@@ -4849,6 +4902,7 @@ export interface components {
         };
         Setting: {
             description: string;
+            herds?: components["schemas"]["HerdValue"][];
             key: string;
             /** Format: int64 */
             max: number;
@@ -6189,6 +6243,7 @@ export interface operations {
                     setting: string;
                     value: string;
                     node?: string;
+                    herd?: string;
                 };
             };
         };
@@ -6216,6 +6271,8 @@ export interface operations {
             query: {
                 setting: string;
                 node?: string;
+                /** @description The name of a herd. */
+                herd?: string;
             };
             header?: {
                 /** @description A repeated request with the same key and parameters receives the first response. */
@@ -6240,6 +6297,51 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SettingList"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            412: components["responses"]["preconditionFailed"];
+            default: components["responses"]["problem"];
+        };
+    };
+    trySetting: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the change only if the resource still has this ETag or revision. */
+                "If-Match"?: components["parameters"]["If-Match"];
+                /** @description For a read, the ETag of a cached response. For a change, `*` requires that the resource does not exist. */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    setting: string;
+                    value: string;
+                    run?: string;
+                    herd?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GoldenResult"];
                 };
             };
             400: components["responses"]["invalid"];

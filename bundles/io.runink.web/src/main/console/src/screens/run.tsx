@@ -278,6 +278,7 @@ function Used({ run, dag }: { run: RunDetail; dag: Dag | undefined }) {
         {Object.entries(run.links).map(([name, link]) => <><dt>{capital(name)}</dt><dd><a href={link} rel="noreferrer">{ELSEWHERE[name] ?? plain(name)}</a></dd></>)}
         {run.report && <><dt>Isolation</dt><dd>{run.report.isolation}</dd></>}
         {run.lock.length > 0 && <><dt>Plugins</dt><dd>{run.lock.map((it) => <span key={it} class="each">{it.split(" ").slice(0, 2).join(" ").replace(/^io\.runink\./, "")}</span>)}</dd></>}
+        {Object.keys(run.settings).length > 0 && <><dt>Settings</dt><dd>{Object.entries(run.settings).map(([name, value]) => <span key={name} class="each">{plain(name.replace(/^io\.runink\./, ""))} = {plain(value)}</span>)}</dd></>}
       </dl>
     </Section>
   );

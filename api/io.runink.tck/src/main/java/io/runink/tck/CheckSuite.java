@@ -35,6 +35,7 @@ public final class CheckSuite {
 
     private final CheckFactory factory;
     private final RuleClass category;
+    private final Map<String, String> settings;
 
     /**
      * Creates a suite.
@@ -43,8 +44,18 @@ public final class CheckSuite {
      * @param category the category of its rules
      */
     public CheckSuite(CheckFactory factory, RuleClass category) {
+        this(factory, category, Map.of());
+    }
+
+    private CheckSuite(CheckFactory factory, RuleClass category, Map<String, String> settings) {
         this.factory = factory;
         this.category = category;
+        this.settings = Map.copyOf(settings);
+    }
+
+    /** Returns a suite that supplies these settings, by name. The others have their defaults. */
+    public CheckSuite withSettings(Map<String, String> values) {
+        return new CheckSuite(factory, category, values);
     }
 
     /**
@@ -69,7 +80,7 @@ public final class CheckSuite {
                 factory.create(
                         rule,
                         List.of(new Field(COLUMN, COLUMN, type, false, null, null)),
-                        new CheckResources(memoryBytes, new TemporarySpill()));
+                        new CheckResources(memoryBytes, new TemporarySpill(), settings));
         require(!check.expected().isBlank(), "expected() is blank");
         return check;
     }

@@ -39,6 +39,7 @@ public final class StepSuite {
 
     private final StepFactory factory;
     private final long memoryBytes;
+    private final Map<String, String> settings;
 
     /**
      * Creates a suite.
@@ -47,8 +48,18 @@ public final class StepSuite {
      * @param memoryBytes the memory limit of each step
      */
     public StepSuite(StepFactory factory, long memoryBytes) {
+        this(factory, memoryBytes, Map.of());
+    }
+
+    private StepSuite(StepFactory factory, long memoryBytes, Map<String, String> settings) {
         this.factory = factory;
         this.memoryBytes = memoryBytes;
+        this.settings = Map.copyOf(settings);
+    }
+
+    /** Returns a suite that supplies these settings, by name. The others have their defaults. */
+    public StepSuite withSettings(Map<String, String> values) {
+        return new StepSuite(factory, memoryBytes, values);
     }
 
     /**
@@ -120,7 +131,9 @@ public final class StepSuite {
                 memoryBytes,
                 spill,
                 name -> name.getBytes(StandardCharsets.UTF_8),
-                allocator);
+                allocator,
+                1,
+                settings);
     }
 
     /**

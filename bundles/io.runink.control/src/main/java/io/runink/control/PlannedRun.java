@@ -12,6 +12,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.RowReplay;
+import io.runink.api.plugin.RunSettings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
 import java.nio.file.Path;
@@ -127,12 +128,13 @@ record PlannedRun(
 
     /** Adds the details that the agent needs to a placement. */
     Assignment complete(Assignment placed) {
+        SortedMap<String, String> again = RunSettings.NONE.addedTo(request.again());
         Path recordings = request.recordings();
         return (movable ? placed.movable() : placed)
                 .resolved(uris(placed.run()), request.workspace().toAbsolutePath().toString())
                 .recorded(recordings == null ? "" : recordings.toString())
                 .accessible(request.access())
-                .rereading(InternalPurpose.removedFrom(RunCause.removedFrom(request.again())))
+                .rereading(InternalPurpose.removedFrom(RunCause.removedFrom(again)))
                 .partitioned(request.partition())
                 .replaying(request.replay())
                 .binding(bound());

@@ -35,6 +35,8 @@ import io.runink.api.run.Runs;
 import io.runink.api.run.SlicePool;
 import io.runink.control.binding.RequestBinder;
 import io.runink.control.error.ControlError;
+import io.runink.control.lock.PluginLock;
+import io.runink.control.lock.SettingsLock;
 import io.runink.control.node.FileAccess;
 import io.runink.control.node.NodeCapacity;
 import io.runink.control.node.NodeSizing;
@@ -288,8 +290,10 @@ final class RunPlanner {
                 Facts.enabled(image)
                         && plugins.pinned(request).isEmpty()
                         && EligibleNodes.movable(request.archive().dag(), uris, services.plugins());
-        return new PlannedRun(
-                request, uris, herd, plan, PluginLock.lines(plan, installed), movable);
+        List<Plugin> used = PluginLock.used(plan, installed);
+        RunRequest locked = SettingsLock.lock(request, herd.name(), used, plugins(), image);
+        List<String> lock = used.stream().map(Plugin::build).sorted().toList();
+        return new PlannedRun(locked, uris, herd, plan, lock, movable);
     }
 
     /** Starts slices while the Barn opens, with the plan that the run will most likely have. */

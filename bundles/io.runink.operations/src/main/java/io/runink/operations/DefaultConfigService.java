@@ -2,21 +2,25 @@ package io.runink.operations;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
+import io.runink.api.barn.Barn;
 import io.runink.api.barn.SharedSettings;
+import io.runink.api.herd.Herd;
 import io.runink.api.node.HomeSettings;
 import io.runink.api.plugin.ConfigKey;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.PluginAdmin;
+import io.runink.operations.plugin.SettingCanary;
 import io.runink.operations.settings.ClusterSettings;
+import io.runink.operations.settings.SettingValues;
 import io.runink.service.Caller;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.golden.GoldenResult;
 import io.runink.service.plugin.ConfigService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -42,15 +46,15 @@ public final class DefaultConfigService implements ConfigService {
         Optional<SharedSettings> shared = cluster.read(caller);
         List<Keys> all = new ArrayList<>();
         plugins().installed().forEach(it -> all.add(Keys.of(it)));
-        plugins().services().forEach((name, keys) -> all.add(new Keys(name, keys)));
-        return response(all, shared.orElse(null), null);
+        plugins().services().forEach((name, keys) -> all.add(Keys.of(name, keys)));
+        return response(caller, all, shared.orElse(null), null);
     }
 
     @Override
     public SettingList show(Caller caller, SettingQuery query) {
         new ServiceContext(services, caller).requireSomewhere(Action.HERD_READ);
         Optional<SharedSettings> shared = cluster.read(caller);
-        return response(List.of(find(query.service())), shared.orElse(null), query.node());
+        return response(caller, List.of(find(query.service())), shared.orElse(null), query.node());
     }
 
     @Override
@@ -66,7 +70,22 @@ public final class DefaultConfigService implements ConfigService {
     public SettingList unset(Caller caller, ResetSetting request) {
         return change(
                 caller,
-                new ChangeSetting(request.service(), request.setting(), "", request.node()));
+                new ChangeSetting(
+                        request.service(), request.setting(), "", request.node(), request.herd()));
+    }
+
+    @Override
+    public GoldenResult trial(Caller caller, TrySetting request) {
+        ServiceContext context = new ServiceContext(services, caller);
+        context.require(Action.NODE_WRITE, Policy.ALL);
+        var _ = cluster.sync();
+        Plugin plugin = plugins().plugin(request.service());
+        String name = plugin.name();
+        String value =
+                services.need(HomeSettings.class)
+                        .validate(name, request.setting(), request.value());
+        return new SettingCanary(context, plugin, request.setting(), value)
+                .compare(request.run(), request.herd());
     }
 
     /** An empty value removes the setting. */
@@ -78,26 +97,51 @@ public final class DefaultConfigService implements ConfigService {
         String name = all.name();
         String setting = request.setting();
         String node = request.node() == null ? null : cluster.node(request.node());
-        // The kernel rejects an unknown key, which must not reach the decision log.
+        String herd = request.herd();
         List<ConfigKey> known =
                 all.keys().stream().filter(it -> it.name().equals(setting)).toList();
+        // An invalid request changes nothing, so it must not reach the decision log.
+        String value = validate(name, known, request);
+        requireScope(all, known.getFirst(), request);
+        String key = name + "/" + (herd == null ? setting : known.getFirst().inHerd(herd));
         context.requireChange(
-                Action.NODE_WRITE,
-                Policy.ALL,
-                "config:"
-                        + name
-                        + (known.isEmpty() ? "" : "/" + setting)
-                        + (node == null ? "" : "@" + node));
-        String key = HomeSettings.CONFIG + name + "/" + setting;
+                Action.NODE_WRITE, Policy.ALL, "config:" + key + (node == null ? "" : "@" + node));
         if (cluster.active()) {
-            cluster.set(caller, node, key, validate(name, known, request));
-        } else if (request.value().isEmpty()) {
-            String value = validate(name, known, request);
-            services.need(HomeSettings.class).write(key, value, services.kernel().home());
+            cluster.set(caller, node, HomeSettings.CONFIG + key, value);
         } else {
-            plugins().configure(name, setting, request.value());
+            services.need(HomeSettings.class)
+                    .write(HomeSettings.CONFIG + key, value, services.kernel().home());
         }
-        return response(List.of(new Keys(name, known)), cluster.read(caller).orElse(null), node);
+        Keys changed = new Keys(name, known, all.uniform());
+        return response(caller, List.of(changed), cluster.read(caller).orElse(null), node);
+    }
+
+    /** Rejects a node or herd for which the value would have no effect. */
+    private void requireScope(Keys all, ConfigKey key, ChangeSetting request) {
+        String herd = request.herd();
+        boolean sets = !request.value().isEmpty();
+        if (request.node() != null && (herd != null || (sets && all.uniform().contains(key)))) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "the settings of checks, steps and herds apply to all nodes", "omit '--node'");
+        }
+        if (herd == null) {
+            return;
+        }
+        if (plugins().services().containsKey(all.name())) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "'" + all.name() + "' is a service of the node, which all herds share",
+                    "omit '--for-herd'");
+        }
+        Barn barn = services.need(Barn.class);
+        if (!Herd.validName(herd) || (sets && !barn.image().herds().containsKey(herd))) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "herd '" + herd + "' does not exist", "list the herds with 'runi herd list'");
+        }
+        if (sets && !barn.alone() && !(cluster.active() && barn.upgraded())) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "a node of an earlier version would ignore the value for a herd",
+                    "upgrade and start all nodes");
+        }
     }
 
     private String validate(String name, List<ConfigKey> known, ChangeSetting request) {
@@ -107,15 +151,18 @@ public final class DefaultConfigService implements ConfigService {
                         .validate(name, request.setting(), request.value());
     }
 
-    /** The settings of a plugin or service. */
-    private record Keys(String name, List<ConfigKey> keys) {
+    /**
+     * The settings of a plugin or service.
+     *
+     * @param uniform those that nodes cannot override
+     */
+    private record Keys(String name, List<ConfigKey> keys, List<ConfigKey> uniform) {
         static Keys of(Plugin plugin) {
-            return new Keys(
-                    plugin.name(),
-                    plugin.connectors().stream()
-                            .flatMap(it -> it.configuration().stream())
-                            .distinct()
-                            .toList());
+            return new Keys(plugin.name(), plugin.settings(), plugin.rowSettings());
+        }
+
+        static Keys of(String service, List<ConfigKey> keys) {
+            return new Keys(service, keys, List.of());
         }
     }
 
@@ -124,69 +171,31 @@ public final class DefaultConfigService implements ConfigService {
         return plugins().services().entrySet().stream()
                 .filter(it -> it.getKey().equals(name) || it.getKey().endsWith("." + name))
                 .findFirst()
-                .map(it -> new Keys(it.getKey(), it.getValue()))
+                .map(it -> Keys.of(it.getKey(), it.getValue()))
                 .orElseGet(() -> Keys.of(plugins().plugin(name)));
     }
 
     private SettingList response(
-            List<Keys> all, @Nullable SharedSettings shared, @Nullable String named) {
+            Caller caller,
+            List<Keys> all,
+            @Nullable SharedSettings shared,
+            @Nullable String named) {
         String node = shared == null && named == null ? "" : cluster.node(named);
         if (shared == null && named != null && !node.equals(cluster.node(null))) {
             throw ServiceError.SERVICE_MISSING.exception(
                     "the settings of node '" + node + "' are unavailable",
                     "see 'runi barn status'");
         }
+        ServiceContext context = new ServiceContext(services, caller);
+        SettingValues values =
+                new SettingValues(plugins(), shared, node, it -> context.may(Action.HERD_READ, it));
         List<Setting> settings = new ArrayList<>();
         for (Keys it : all) {
-            for (ConfigKey key : it.keys()) {
-                settings.add(
-                        shared == null
-                                ? local(it.name(), key)
-                                : shared(it.name(), key, shared, node));
-            }
+            it.keys()
+                    .forEach(key ->
+                            settings.add(values.of(it.name(), key, it.uniform().contains(key))));
         }
         return new SettingList(settings, Revision.of(settings));
-    }
-
-    private Setting local(String name, ConfigKey key) {
-        return setting(name, key, plugins().configuration(name).get(key.name()), null, List.of());
-    }
-
-    private static Setting shared(String name, ConfigKey key, SharedSettings shared, String node) {
-        String path = HomeSettings.CONFIG + name + "/" + key.name();
-        String text = shared.effective(node).get(path);
-        Map<String, String> own = shared.overrides(path);
-        List<NodeValue> overrides = new ArrayList<>();
-        own.forEach((other, value) -> overrides.add(new NodeValue(other, value(key, value))));
-        String source = text == null ? "default" : "cluster";
-        if (path.startsWith(SharedSettings.RETENTION)) {
-            overrides.removeIf(it -> it.value() == value(key, text));
-        } else if (own.containsKey(node)) {
-            source = "node";
-        }
-        return setting(name, key, text, source, overrides);
-    }
-
-    private static Setting setting(
-            String name,
-            ConfigKey key,
-            @Nullable String text,
-            @Nullable String source,
-            List<NodeValue> overrides) {
-        return new Setting(
-                name,
-                key.name(),
-                value(key, text),
-                key.standard(),
-                key.min(),
-                key.max(),
-                key.description(),
-                source,
-                overrides);
-    }
-
-    private static long value(ConfigKey key, @Nullable String text) {
-        return text == null || text.isEmpty() ? key.standard() : Long.parseLong(text);
     }
 
     private PluginAdmin plugins() {

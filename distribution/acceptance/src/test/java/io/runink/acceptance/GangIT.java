@@ -267,6 +267,22 @@ final class GangIT {
     }
 
     @Test
+    void aSettingOfAStepAppliesOnEveryNode() throws IOException {
+        first.run("plugin", "install", LimitPlugin.build(temporary, 9)).exits(0);
+        nodes.getLast().run("config", "set", "limit", "rows", "3", "--for-herd", "walled").exits(0);
+        first.run("config", "set", "limit", "rows", "5", "--node", "n2").exits(2);
+
+        JsonNode report =
+                first.run(chain("limited", "walled", large, "limit", "Lower", "limit"))
+                        .exits(0)
+                        .json();
+
+        assertThat(told(report)).contains("on 'n");
+        // The first of the three rows has the amount 0, which "Lower" makes invalid.
+        assertThat(report.requiredAt("/rows/written").asInt()).isEqualTo(2);
+    }
+
+    @Test
     void theFailureOfAGuestIsTheCauseAndNotTheEdgesThatBreakWithIt() throws IOException {
         JsonNode report =
                 first.run(chain("halted", "open", large, "Lower", "Halt")).exits(5).json();

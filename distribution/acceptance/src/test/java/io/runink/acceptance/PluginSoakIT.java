@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Repeatedly updates, rolls back, removes and installs a connector and a check while a pipeline
- * uses both. {@code -Plong} runs 1,000 rounds with 600,000 rows per run; {@code -Dsoak.rounds} and
- * {@code -Dsoak.rows} override these.
+ * Repeatedly updates, configures, rolls back, removes and installs a connector and a check while a
+ * pipeline uses both. {@code -Plong} runs 1,000 rounds with 600,000 rows per run; {@code
+ * -Dsoak.rounds} and {@code -Dsoak.rows} override these.
  */
 final class PluginSoakIT {
 
@@ -41,8 +41,10 @@ final class PluginSoakIT {
 
     private static final long MINUTES_MAX = 240;
 
-    /** The limit on an idle machine; the previous build deliberately uses part of it. */
-    private static final long MILLIS_TO_NEW_BUILD_MAX = 5_000;
+    /** Allows for the records of runs, which the Barn retains. */
+    private static final long HEAP_MORE_KIB = 32 * 1024;
+
+    private static final Pattern HEAP = Pattern.compile("Total +\\d+ +(\\d+)");
 
     private static final List<String> RUN =
             List.of("run", "--dag", "soak.jar", "--isolation", FiveCommandsTest.level(), "--json");
@@ -125,6 +127,7 @@ final class PluginSoakIT {
         int bundles = bundles();
         long descriptors = descriptors(pid);
         long metaspace = metaspace(pid);
+        long heap = heap(pid);
 
         Process changes = console(script(ROUNDS));
         List<Run> runs = new ArrayList<>();
@@ -138,21 +141,22 @@ final class PluginSoakIT {
         List<Run> completed = runs.stream().filter(Run::completed).toList();
         assertThat(completed)
                 .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.builds()).hasSameSizeAs(REPLACED))
                 // The same bytes: no row was lost, doubled or moved.
                 .allSatisfy(it -> assertThat(it.sha256()).isEqualTo(whole));
         assertThat(pid()).as("the server's process").isEqualTo(pid);
         assertThat(bundles()).isEqualTo(bundles);
         long descriptorsAfter = descriptors(pid);
         long metaspaceAfter = metaspace(pid);
+        long heapAfter = heap(pid);
         System.out.printf(
-                "%d rounds in %d s: %d runs of %d rows completed, %d of them on several builds %s,"
+                "%d rounds in %d s: %d runs of %d rows completed on %s,"
                         + " %d refused while a plug-in was gone; bundles %d, descriptors %d then"
-                        + " %d, metaspace %d KiB then %d KiB%n",
+                        + " %d, metaspace %d KiB then %d KiB, heap %d KiB then %d KiB%n",
                 ROUNDS,
                 seconds,
                 completed.size(),
                 ROWS,
-                completed.stream().filter(it -> it.builds().size() > 2).count(),
                 completed.stream()
                         .flatMap(it -> it.builds().stream())
                         .collect(Collectors.toCollection(TreeSet::new)),
@@ -161,34 +165,36 @@ final class PluginSoakIT {
                 descriptors,
                 descriptorsAfter,
                 metaspace,
-                metaspaceAfter);
+                metaspaceAfter,
+                heap,
+                heapAfter);
+        assertThat(heapAfter).isLessThan(heap + HEAP_MORE_KIB);
         assertThat(descriptorsAfter).isLessThan(descriptors + DESCRIPTORS_MORE_MAX);
         assertThat(metaspaceAfter).isLessThan(metaspace + METASPACE_MORE_KIB);
     }
 
-    /** Sources opened after an update use the new build within the same run. */
+    /** This includes the sources that it opens after the change. */
     @Test
-    void bothBuildsWorkOnOneRun() throws Exception {
+    void aRunKeepsItsBuildsAndSettings() throws Exception {
         String pause = "java.util.concurrent.locks.LockSupport.parkNanos(1_000_000_000L);";
         Path slow = TestPluginCompiler.connector(temporary, "soak", "1.5.0", pause);
         runi.run("plugin", "update", slow.toString()).exits(0);
         Process running = runi.start(RUN.toArray(String[]::new));
         await("acme.soak 1.5.0", running);
 
-        long asked = System.nanoTime();
+        runi.run("shell", "-c", "runink:config-set soak cut 1").exits(0);
         runi.run("plugin", "update", second.toString()).exits(0);
-        await("acme.soak 2.0.0", running);
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
         Run run = new Run(runi.result(running));
+        Run next = run();
+        runi.run("config", "unset", "soak", "cut").exits(0);
         runi.run("plugin", "update", first.toString()).exits(0);
 
         assertThat(run.completed()).isTrue();
         assertThat(run.sha256()).isEqualTo(whole);
-        assertThat(run.builds()).contains("acme.soak 1.5.0", "acme.soak 2.0.0");
-        System.out.printf("%d ms from 'plugin update' to a slice on the new build%n", millis);
-        if (LONG) {
-            assertThat(millis).isLessThan(MILLIS_TO_NEW_BUILD_MAX);
-        }
+        assertThat(run.builds()).contains("acme.soak 1.5.0").doesNotContain("acme.soak 2.0.0");
+        assertThat(next.completed()).isTrue();
+        assertThat(next.sha256()).isNotEqualTo(whole);
+        assertThat(next.builds()).contains("acme.soak 2.0.0");
     }
 
     /** Waits until a slice works with a build. */
@@ -210,10 +216,12 @@ final class PluginSoakIT {
         String round =
                 """
                 plugin-update %2$s
+                config-set soak batch 500
                 plugin-update %3$s
                 plugin-rollback soak
                 plugin-rollback io.runink.contract.format
                 plugin-rollback soak
+                config-unset soak batch
                 plugin-remove soak
                 plugin-install %1$s
                 plugin-remove io.runink.contract.format
@@ -292,6 +300,13 @@ final class PluginSoakIT {
         Matcher used = METASPACE.matcher(diagnose(pid, "VM.metaspace"));
         assertThat(used.find()).isTrue();
         return Long.parseLong(used.group(1));
+    }
+
+    /** Returns the KiB of the objects that remain after garbage collection. */
+    private static long heap(long pid) throws IOException {
+        Matcher used = HEAP.matcher(diagnose(pid, "GC.class_histogram"));
+        assertThat(used.find()).isTrue();
+        return Long.parseLong(used.group(1)) / 1024;
     }
 
     private static String diagnose(long pid, String command) throws IOException {

@@ -116,6 +116,7 @@ final class RemotePathsIT {
         valid.putAll(Map.of("channel", "webhook", "settings", "url=" + issuer.name(), "key", "k"));
         valid.putAll(Map.of("engine", "spare", "address", "local:1", "staging", "/nowhere"));
         valid.putAll(Map.of("service", "retention", "setting", "dags-days", "value", "30"));
+        valid.put("config/herd", "");
         valid.putAll(
                 Map.of("reason", "test", "person", "nobody", "on-hook", "call", "choice", "again"));
     }

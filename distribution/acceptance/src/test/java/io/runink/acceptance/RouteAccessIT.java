@@ -242,6 +242,9 @@ final class RouteAccessIT {
         things.put("digest", dag);
         things.put("receivers/name", "people");
         things.put("receivers/herd", "");
+        things.put("config/herd", "");
+        things.put("trial/service", "csv");
+        things.put("trial/setting", "batch-rows");
         things.put("secrets/name", "door");
         things.put("plugins/name", "io.runink.connector.sftp");
         things.put("policy-explanations/who", "client:viewer");

@@ -53,10 +53,12 @@ final class TestPluginCompiler {
                 @Override public SourceReader source(SourceContext context) {
                     var input = new BufferedReader(
                             new InputStreamReader(context.input(), StandardCharsets.UTF_8));
+                    int more = Integer.parseInt(context.configuration().getOrDefault("cut", "0"));
+                    int rows = Integer.parseInt(context.configuration().getOrDefault("batch", "1000"));
                     return new SourceReader() {
                         private long lines;
 
-                        @Override public int batchRows() { return 1000; }
+                        @Override public int batchRows() { return rows; }
 
                         @Override public long bytesRead() { return lines; }
 
@@ -68,7 +70,7 @@ final class TestPluginCompiler {
                                 if (line == null) { return false; }
                                 byte[] text = line.getBytes(StandardCharsets.UTF_8);
                                 batch.begin(++lines);
-                                batch.set(0, text, 0, text.length - cut);
+                                batch.set(0, text, 0, text.length - cut - more);
                                 batch.end();
                             }
                             return true;
@@ -101,12 +103,29 @@ final class TestPluginCompiler {
     static Path connector(
             Path folder, String scheme, String version, String moduleInfo, String connector)
             throws IOException {
-        Path work = Files.createTempDirectory(folder, scheme);
-        Path source = Files.createDirectories(work.resolve("src/acme/" + scheme));
+        String capability =
+                "runink.connector;scheme="
+                        + scheme
+                        + ";directions:List<String>=source"
+                        + ";configuration:List<String>=\"cut=0:0:1:bytes to omit,batch=1000:1:1000:rows\"";
+        return plugin(folder, scheme, version, moduleInfo, connector, capability);
+    }
+
+    /** Builds the plugin {@code acme.NAME} with any capability. */
+    static Path plugin(
+            Path folder,
+            String name,
+            String version,
+            String moduleInfo,
+            String code,
+            String capability)
+            throws IOException {
+        Path work = Files.createTempDirectory(folder, name);
+        Path source = Files.createDirectories(work.resolve("src/acme/" + name));
         Path module = Files.writeString(work.resolve("src/module-info.java"), moduleInfo);
-        Path lines = Files.writeString(source.resolve("Lines.java"), connector);
+        Path lines = Files.writeString(source.resolve("Lines.java"), code);
         Path classes = compile(work.resolve("classes"), modules(work), module, lines);
-        return jar(work.resolve(scheme + "-" + version + ".jar"), scheme, version, classes);
+        return jar(work.resolve(name + "-" + version + ".jar"), name, version, classes, capability);
     }
 
     /**
@@ -143,17 +162,15 @@ final class TestPluginCompiler {
         return into;
     }
 
-    private static Path jar(Path file, String scheme, String version, Path classes)
+    private static Path jar(Path file, String name, String version, Path classes, String capability)
             throws IOException {
         Manifest manifest = new Manifest();
         Attributes headers = manifest.getMainAttributes();
         headers.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         headers.putValue("Bundle-ManifestVersion", "2");
-        headers.putValue("Bundle-SymbolicName", "acme." + scheme);
+        headers.putValue("Bundle-SymbolicName", "acme." + name);
         headers.putValue("Bundle-Version", version);
-        headers.putValue(
-                "Provide-Capability",
-                "runink.connector;scheme=" + scheme + ";directions:List<String>=source");
+        headers.putValue("Provide-Capability", capability);
         try (OutputStream out = Files.newOutputStream(file);
                 JarOutputStream jar = new JarOutputStream(out, manifest);
                 Stream<Path> all = Files.walk(classes)) {

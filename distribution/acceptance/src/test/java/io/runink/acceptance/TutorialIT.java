@@ -24,7 +24,7 @@ final class TutorialIT {
     private static final Pattern SCREEN =
             Pattern.compile("```\\nRunink console: [^\\n]*\\n(.*?)```", Pattern.DOTALL);
 
-    /** Shared by both pages, so that the second reuses Maven's downloads. */
+    /** Shared by all pages, so that they reuse Maven's downloads. */
     @TempDir static Path installed;
 
     private static FreshInstallation newcomer;
@@ -43,7 +43,7 @@ final class TutorialIT {
 
     /** The console's screens show the connector that the first page creates. */
     @ParameterizedTest
-    @CsvSource({"first-connector.md, guides/plugins.md", "first-check.md, "})
+    @CsvSource({"first-connector.md, guides/plugins.md", "first-check.md, ", "first-step.md, "})
     void doesWhatItSays(String page, @Nullable String screens) throws Exception {
         Path folder = Files.createDirectory(temporary.resolve("work"));
         ManualPage manual = new ManualPage("develop/" + page, folder, newcomer.environment());

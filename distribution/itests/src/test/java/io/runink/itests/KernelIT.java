@@ -364,6 +364,28 @@ public class KernelIT {
         }
     }
 
+    @Test
+    public void settingsOfChecksAndStepsSurviveUpdatesAndRemoval() throws Exception {
+        String limit = "limit=5:1:9:euros";
+        String ambiguous = PluginFiles.checkAndStep("0.1.0", limit, "limit=6:1:9:euros").toString();
+        assertEquals("RNK-PLUGIN-005", code(() -> plugins.install(ambiguous)));
+        plugins.install(PluginFiles.checkAndStep("1.0.0", limit, "cap=2:1:3:rows").toString());
+        try {
+            plugins.configure("acme.price", "limit", "7");
+            plugins.configure("acme.price", "cap", "3");
+            assertEquals("RNK-CONFIG-003", refusal("acme.price", "cap", "4"));
+
+            plugins.update(PluginFiles.checkAndStep("2.0.0", limit, "step=1:1:3:rows").toString());
+            assertEquals(Map.of("limit", "7", "step", "1"), plugins.configuration("acme.price"));
+
+            plugins.rollback("acme.price");
+            assertEquals(Map.of("limit", "7", "cap", "3"), plugins.configuration("acme.price"));
+        } finally {
+            plugins.remove("acme.price");
+        }
+        assertEquals(Map.of("limit", "7", "cap", "3"), plugins.stored("acme.price"));
+    }
+
     private String refusal(String plugin, String key, String value) {
         return code(() -> plugins.configure(plugin, key, value));
     }

@@ -23,6 +23,17 @@ final class PluginFiles {
         return connector(name, scheme, Map.of("Import-Package", imports), version);
     }
 
+    /** Creates a check and a step, each with the declaration of a setting. */
+    static Path checkAndStep(String version, String ofCheck, String ofStep) throws IOException {
+        String capabilities =
+                "runink.check;kind=price;category=RECORD;annotations=acme.Price;configuration=\""
+                        + ofCheck
+                        + "\",runink.step;name=cap;summary=Caps;shape=SAME;configuration=\""
+                        + ofStep
+                        + "\"";
+        return connector("acme.price", "", Map.of("Provide-Capability", capabilities), version);
+    }
+
     /** Creates a connector that requires the connector of another scheme. */
     static Path needing(String name, String scheme, String needed) throws IOException {
         return connector(

@@ -40,12 +40,7 @@ final class PluginConfiguration {
     record Configurable(String name, List<ConfigKey> keys) {
 
         static Configurable of(Plugin plugin) {
-            return new Configurable(
-                    plugin.name(),
-                    plugin.connectors().stream()
-                            .flatMap(it -> it.configuration().stream())
-                            .distinct()
-                            .toList());
+            return new Configurable(plugin.name(), plugin.settings());
         }
     }
 
@@ -56,7 +51,7 @@ final class PluginConfiguration {
     /** Returns the effective value of every key. */
     Map<String, String> values(Configurable it) {
         Map<String, String> values = new TreeMap<>();
-        Dictionary<String, Object> set = properties(it);
+        Dictionary<String, Object> set = properties(it.name());
         for (ConfigKey key : it.keys()) {
             values.put(key.name(), Long.toString(value(it, key, set)));
         }
@@ -134,7 +129,7 @@ final class PluginConfiguration {
     }
 
     /** Stores a value, or removes it if it is null. */
-    void store(String pid, String name, @Nullable Long value) {
+    synchronized void store(String pid, String name, @Nullable Long value) {
         try {
             Configuration configuration = admin.getConfiguration(pid, "?");
             Dictionary<String, Object> properties = configuration.getProperties();
@@ -153,23 +148,37 @@ final class PluginConfiguration {
     Map<String, String> stored() {
         Map<String, String> values = new TreeMap<>();
         for (Configuration configuration : list("*")) {
-            Dictionary<String, Object> properties = configuration.getProperties();
-            if (properties == null || configuration.getPid().startsWith("org.apache.")) {
-                continue;
-            }
-            for (var property : FrameworkUtil.asMap(properties).entrySet()) {
-                String text = property.getValue().toString().strip();
-                if (KEY.matcher(property.getKey()).matches() && INTEGER.matcher(text).matches()) {
-                    values.put(configuration.getPid() + "/" + property.getKey(), text);
-                }
+            String pid = configuration.getPid();
+            if (!pid.startsWith("org.apache.")) {
+                integers(configuration.getProperties())
+                        .forEach((key, it) -> values.put(pid + "/" + key, it));
             }
         }
         return values;
     }
 
+    /** Returns the stored integers of one PID, by key. */
+    Map<String, String> stored(String pid) {
+        return integers(properties(pid));
+    }
+
+    private static Map<String, String> integers(@Nullable Dictionary<String, Object> properties) {
+        Map<String, String> values = new TreeMap<>();
+        if (properties != null) {
+            FrameworkUtil.asMap(properties)
+                    .forEach((key, value) -> {
+                        String text = value.toString().strip();
+                        if (KEY.matcher(key).matches() && INTEGER.matcher(text).matches()) {
+                            values.put(key, text);
+                        }
+                    });
+        }
+        return values;
+    }
+
     /** Returns the stored values without creating an empty configuration as a side effect. */
-    private @Nullable Dictionary<String, Object> properties(Configurable it) {
-        List<Configuration> found = list(it.name());
+    private @Nullable Dictionary<String, Object> properties(String pid) {
+        List<Configuration> found = list(pid);
         return found.isEmpty() ? null : found.getFirst().getProperties();
     }
 

@@ -164,14 +164,7 @@ final class PluginExtender implements BundleTrackerCustomizer<PluginExtender.Pub
         }
         Path jar = jar(bundle);
         try {
-            return new Plugin(
-                    name,
-                    bundle.getVersion().toString(),
-                    store.digest(jar),
-                    jar,
-                    descriptors.connectors(),
-                    descriptors.checks(),
-                    descriptors.steps());
+            return descriptors.plugin(name, bundle.getVersion().toString(), store.digest(jar), jar);
         } catch (IOException e) {
             throw PluginError.UNREADABLE.exception(
                     "plugin '" + jar + "' cannot be read (" + e.getMessage() + ")",

@@ -202,6 +202,11 @@ public final class PluginsComponent implements PluginAdmin {
     }
 
     @Override
+    public Map<String, String> stored(String plugin) {
+        return configuration.stored(plugin);
+    }
+
+    @Override
     public void configure(String plugin, String key, String value) {
         configuration.set(configurable(plugin), key, value);
     }

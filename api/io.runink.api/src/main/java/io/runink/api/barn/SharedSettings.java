@@ -78,4 +78,9 @@ public record SharedSettings(SortedMap<String, String> facts) {
                 ? Optional.empty()
                 : Optional.of(under(CLUSTER + RETENTION));
     }
+
+    /** Returns the cluster's values for a plugin or service, by key. */
+    public SortedMap<String, String> ofPlugin(String name) {
+        return under(CLUSTER + HomeSettings.CONFIG + name + "/");
+    }
 }

@@ -2,6 +2,7 @@ package io.runink.api.plugin;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * An integer setting of a plugin.
@@ -13,6 +14,8 @@ import java.util.Objects;
  * @param description the description, including the unit
  */
 public record ConfigKey(String name, long standard, long min, long max, String description) {
+
+    private static final String HERD = "herd.";
 
     public ConfigKey {
         Objects.requireNonNull(name, "name is null");
@@ -67,5 +70,18 @@ public record ConfigKey(String name, long standard, long min, long max, String d
                         + min
                         + " to "
                         + max);
+    }
+
+    /** Returns the key under which the value for one herd is stored. */
+    public String inHerd(String herd) {
+        return HERD + herd + "." + name;
+    }
+
+    /** Returns the herd of a stored key, if {@link #inHerd} produced that key. */
+    public Optional<String> herd(String stored) {
+        int end = stored.length() - name.length() - 1;
+        return end > HERD.length() && stored.startsWith(HERD) && stored.endsWith("." + name)
+                ? Optional.of(stored.substring(HERD.length(), end))
+                : Optional.empty();
     }
 }

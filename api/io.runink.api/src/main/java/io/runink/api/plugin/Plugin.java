@@ -3,6 +3,7 @@ package io.runink.api.plugin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A plugin bundle.
@@ -15,6 +16,7 @@ import java.util.Objects;
  * @param checks the checks that it provides
  * @param steps the steps that it provides
  * @param builtIn whether it is the distribution's build
+ * @param rowSettings the settings of its checks and steps, which can change the rows of a run
  */
 public record Plugin(
         String name,
@@ -24,7 +26,8 @@ public record Plugin(
         List<ConnectorDescriptor> connectors,
         List<CheckDescriptor> checks,
         List<StepDescriptor> steps,
-        boolean builtIn) {
+        boolean builtIn,
+        List<ConfigKey> rowSettings) {
 
     public Plugin {
         Objects.requireNonNull(name, "name is null");
@@ -34,6 +37,20 @@ public record Plugin(
         connectors = List.copyOf(connectors);
         checks = List.copyOf(checks);
         steps = List.copyOf(steps);
+        rowSettings = List.copyOf(rowSettings);
+    }
+
+    /** Describes a plugin whose checks and steps have no settings. */
+    public Plugin(
+            String name,
+            String version,
+            String sha256,
+            Path jar,
+            List<ConnectorDescriptor> connectors,
+            List<CheckDescriptor> checks,
+            List<StepDescriptor> steps,
+            boolean builtIn) {
+        this(name, version, sha256, jar, connectors, checks, steps, builtIn, List.of());
     }
 
     /** Describes a user-installed plugin. */
@@ -55,7 +72,7 @@ public record Plugin(
 
     /** Returns a copy that is marked as built-in or not. */
     public Plugin builtIn(boolean so) {
-        return new Plugin(name, version, sha256, jar, connectors, checks, steps, so);
+        return new Plugin(name, version, sha256, jar, connectors, checks, steps, so, rowSettings);
     }
 
     /** Describes a plugin without steps. */
@@ -67,5 +84,14 @@ public record Plugin(
             List<ConnectorDescriptor> connectors,
             List<CheckDescriptor> checks) {
         this(name, version, sha256, jar, connectors, checks, List.of());
+    }
+
+    /** Returns the settings of all its connectors, checks and steps. */
+    public List<ConfigKey> settings() {
+        return Stream.concat(
+                        connectors.stream().flatMap(it -> it.configuration().stream()),
+                        rowSettings.stream())
+                .distinct()
+                .toList();
     }
 }

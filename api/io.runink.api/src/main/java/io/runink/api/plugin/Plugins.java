@@ -36,6 +36,14 @@ public interface Plugins {
     Map<String, String> configuration(String plugin);
 
     /**
+     * Returns the stored values of a plugin, including those {@linkplain ConfigKey#inHerd for one
+     * herd}. They are not validated, because each build has its own limits.
+     */
+    default Map<String, String> stored(String plugin) {
+        return configuration(plugin);
+    }
+
+    /**
      * Stores a setting durably. It takes effect in the next run.
      *
      * @throws io.runink.api.error.RuninkException if the plugin has no such key or the value is out

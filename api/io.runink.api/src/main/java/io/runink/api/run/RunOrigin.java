@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param outputs the replacement sink URIs, by DAG node
  * @param isolation the requested level; null for the herd's level
  * @param again the values from which incremental sources reread rows, by source; keys that start
- *     with a slash store the bookmark mode and the cause of the run
+ *     with a slash store the bookmark mode, the plugin settings and the cause of the run
  * @param access the permissions of output files; empty for owner-only
  * @param replay the rejected rows that it replays; null for none, and in records of earlier
  *     versions

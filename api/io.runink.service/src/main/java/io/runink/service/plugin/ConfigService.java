@@ -3,6 +3,7 @@ package io.runink.service.plugin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.runink.service.Caller;
 import io.runink.service.Revised;
+import io.runink.service.golden.GoldenResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public interface ConfigService {
      * @param source {@code default}, {@code cluster} or {@code node}; null outside a cluster
      * @param overrides the values of nodes that have their own. For retention, which has no
      *     overrides, the different values that nodes had before they shared settings
+     * @param herds the values of herds that have their own
      */
     record Setting(
             String plugin,
@@ -26,7 +28,10 @@ public interface ConfigService {
             long max,
             String description,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String source,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeValue> overrides) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeValue> overrides,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HerdValue> herds) {}
+
+    record HerdValue(String herd, long value) {}
 
     record NodeValue(String node, long value) {}
 
@@ -48,10 +53,22 @@ public interface ConfigService {
         }
     }
 
-    /** Changes a setting for the cluster or, if {@code node} is not null, for one node. */
-    record ChangeSetting(String service, String setting, String value, @Nullable String node) {
+    /**
+     * Changes a setting everywhere, or only for a {@code node} or {@code herd} that is not null.
+     */
+    record ChangeSetting(
+            String service,
+            String setting,
+            String value,
+            @Nullable String node,
+            @Nullable String herd) {
         public ChangeSetting {
             node = "".equals(node) ? null : node;
+            herd = "".equals(herd) ? null : herd;
+        }
+
+        public ChangeSetting(String service, String setting, String value, @Nullable String node) {
+            this(service, setting, value, node, null);
         }
 
         public ChangeSetting(String service, String setting, String value) {
@@ -59,12 +76,28 @@ public interface ConfigService {
         }
     }
 
-    /** Restores a setting's default or, if {@code node} is not null, removes an override. */
-    record ResetSetting(String service, String setting, @Nullable String node) {
+    /**
+     * Restores a setting's default or, with a {@code node} or {@code herd}, removes its own value.
+     */
+    record ResetSetting(
+            String service, String setting, @Nullable String node, @Nullable String herd) {
         public ResetSetting {
             node = "".equals(node) ? null : node;
+            herd = "".equals(herd) ? null : herd;
+        }
+
+        public ResetSetting(String service, String setting, @Nullable String node) {
+            this(service, setting, node, null);
         }
     }
+
+    /**
+     * A value to try.
+     *
+     * @param run the run to repeat; empty for the last one that used the plugin
+     * @param herd limits the choice of the run; empty for any herd
+     */
+    record TrySetting(String service, String setting, String value, String run, String herd) {}
 
     SettingList list(Caller caller);
 
@@ -73,4 +106,7 @@ public interface ConfigService {
     SettingList set(Caller caller, ChangeSetting request);
 
     SettingList unset(Caller caller, ResetSetting request);
+
+    /** Compares the rows of a run with the current value and another one. Changes nothing. */
+    GoldenResult trial(Caller caller, TrySetting request);
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the URIs that replace those of the scenario's sources and sinks, by step
  * @param engine the distributed engine that it uses; empty for none
  * @param lock the name, version and digest of each plugin that the run uses
+ * @param settings the settings of those plugins, by {@code PLUGIN/KEY}
  * @param trace the ID of its OpenTelemetry trace
  * @param links the URLs of its trace and dashboard, if the server is configured with them
  * @param publications the outputs that a held run would publish
@@ -50,6 +51,7 @@ public record RunDetail(
         SortedMap<String, String> overrides,
         String engine,
         List<String> lock,
+        SortedMap<String, String> settings,
         String trace,
         SortedMap<String, String> links,
         List<RunRecord.Publication> publications,
@@ -57,6 +59,11 @@ public record RunDetail(
         @Nullable RunProgress progress,
         @Nullable TaskStatus task,
         @Nullable String node) {
+
+    public RunDetail {
+        // An older server does not send the settings.
+        settings = settings == null ? new TreeMap<>() : settings;
+    }
 
     public static RunDetail of(
             RunRecord run,
@@ -87,6 +94,7 @@ public record RunDetail(
                 Bindings.of(run).replacements(),
                 origin == null ? "" : origin.engine(),
                 run.lock(),
+                run.settings().values(),
                 RunIds.trace(run.run()),
                 links,
                 run.publications(),

@@ -16,6 +16,7 @@ import io.runink.api.evolution.ContractProver;
 import io.runink.api.herd.HerdReader;
 import io.runink.api.lineage.PipelineEvents;
 import io.runink.api.node.HomeReplica;
+import io.runink.api.node.HomeSettings;
 import io.runink.api.plan.Planner;
 import io.runink.api.plugin.PluginAdmin;
 import io.runink.api.plugin.Plugins;
@@ -83,6 +84,7 @@ public class ServiceBench {
         services.add(Runs.class, runs, () -> runs);
         services.add(RunHistory.class, runs, () -> runs.history());
         services.add(Retention.class, this, () -> () -> kept);
+        services.add(HomeSettings.class, plugins, () -> new FakeSettings(plugins));
         services.add(Plugins.class, plugins, () -> plugins);
         services.add(PluginAdmin.class, plugins, () -> plugins);
         services.add(Synthesizer.class, data, () -> data.synthesizer());

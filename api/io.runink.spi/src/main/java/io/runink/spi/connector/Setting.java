@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Declares an integer setting of a plugin. It annotates an {@code int} or {@code long} component of
- * the record specified in {@link ConnectorPlugin#settings}. The setting's name is the component's
- * name in kebab-case. Out-of-range values never reach the plugin.
+ * the record specified in the {@code settings} of a connector, check or step. The setting's name is
+ * the component's name in kebab-case. Out-of-range values never reach the plugin.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Converts settings, which are passed as named strings, to a plugin's settings record. */
-final class SettingsRecord {
+public final class SettingsRecord {
 
     private SettingsRecord() {}
 
     /** Creates the record, using the default for each missing key. */
-    static <R extends Record> R of(Class<R> type, Map<String, String> configuration) {
+    public static <R extends Record> R of(Class<R> type, Map<String, String> configuration) {
         RecordComponent[] components = type.getRecordComponents();
         Class<?>[] types = new Class<?>[components.length];
         Object[] values = new Object[components.length];

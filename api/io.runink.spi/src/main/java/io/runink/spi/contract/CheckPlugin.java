@@ -43,4 +43,8 @@ public @interface CheckPlugin {
     /** The supported {@code DataType} kinds, in lowercase; empty for all. */
     @Attribute
     String[] types() default {};
+
+    /** The settings record, whose components are annotated with {@code @Setting}. */
+    @Attribute
+    Class<? extends Record> settings() default Record.class;
 }

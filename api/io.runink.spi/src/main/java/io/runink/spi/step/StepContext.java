@@ -5,6 +5,7 @@ import io.runink.spi.secret.Secrets;
 import io.runink.spi.spill.Spill;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,8 @@ import org.apache.arrow.memory.BufferAllocator;
  * @param allocator the allocator for batches
  * @param threads the number of threads that the step may use; with 1, its results must be
  *     repeatable
+ * @param configuration the plugin's settings, fixed for the run; {@code SettingsRecord} converts
+ *     them
  */
 public record StepContext(
         String node,
@@ -34,7 +37,8 @@ public record StepContext(
         Spill spill,
         Secrets secrets,
         BufferAllocator allocator,
-        int threads) {
+        int threads,
+        Map<String, String> configuration) {
 
     public StepContext {
         Objects.requireNonNull(node, "node is null");
@@ -44,6 +48,7 @@ public record StepContext(
         Objects.requireNonNull(spill, "spill is null");
         Objects.requireNonNull(secrets, "secrets is null");
         Objects.requireNonNull(allocator, "allocator is null");
+        configuration = Map.copyOf(configuration);
     }
 
     /** Creates the context of a step with one thread. */
@@ -57,5 +62,29 @@ public record StepContext(
             Secrets secrets,
             BufferAllocator allocator) {
         this(node, parameters, inputs, output, memoryBytes, spill, secrets, allocator, 1);
+    }
+
+    /** Creates the context of a step with the default settings. */
+    public StepContext(
+            String node,
+            SortedMap<String, List<String>> parameters,
+            List<Contract> inputs,
+            Contract output,
+            long memoryBytes,
+            Spill spill,
+            Secrets secrets,
+            BufferAllocator allocator,
+            int threads) {
+        this(
+                node,
+                parameters,
+                inputs,
+                output,
+                memoryBytes,
+                spill,
+                secrets,
+                allocator,
+                threads,
+                Map.of());
     }
 }

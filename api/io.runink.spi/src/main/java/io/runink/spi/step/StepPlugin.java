@@ -65,4 +65,8 @@ public @interface StepPlugin {
     /** The minimum memory of the step's slice, in MiB; 0 for the default. */
     @Attribute
     int memoryMib() default 0;
+
+    /** The settings record, whose components are annotated with {@code @Setting}. */
+    @Attribute
+    Class<? extends Record> settings() default Record.class;
 }

@@ -8,6 +8,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.plugin.ConnectorDescriptor;
+import io.runink.api.plugin.RunSettings;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SinkTask;
 import io.runink.api.table.Tables;
@@ -22,10 +23,15 @@ final class Claims {
 
     private Claims() {}
 
-    /** Reads the settings of a slice once, so that its reuse key and its claim agree. */
-    static SliceRequest request(SlicePlan plan, Grants grants, RunServices services) {
+    /** Selects the settings of a slice once, so that its reuse key and its claim agree. */
+    static SliceRequest request(
+            SlicePlan plan, Grants grants, RunServices services, RunSettings locked) {
         Map<String, Map<String, String>> settings = new HashMap<>();
-        plan.plugins().forEach(name -> settings.put(name, services.plugins().configuration(name)));
+        for (String name : plan.plugins()) {
+            Map<String, String> values = locked.on(services.barn().node(), name);
+            // Earlier versions queued runs without their settings.
+            settings.put(name, values.isEmpty() ? services.plugins().configuration(name) : values);
+        }
         return new SliceRequest(plan, grants.secretDigest(plan), settings);
     }
 

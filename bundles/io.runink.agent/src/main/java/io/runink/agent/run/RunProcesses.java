@@ -78,7 +78,6 @@ final class RunProcesses {
     private final BlockingQueue<RunningSlice.Event> events;
     private final List<RunningSlice> slices = new CopyOnWriteArrayList<>();
     private final List<RunningCommand> commands = new CopyOnWriteArrayList<>();
-    private final PluginBuilds builds;
     private final StartSchedule schedule;
     private final SourceBookmarks bookmarks;
     private final ModifiedFileFilter newFiles;
@@ -115,7 +114,6 @@ final class RunProcesses {
         this.services = services;
         this.egress = egress;
         this.demand = SliceDemand.of(assignment, record, archive.dag(), image, services.barn());
-        this.builds = new PluginBuilds(services.plugins(), record.lock(), record.scenario());
         this.schedule = new StartSchedule(archive.dag(), wires.slices(), SOURCES_TOGETHER);
     }
 
@@ -269,7 +267,7 @@ final class RunProcesses {
     void start(Grants grants) {
         guests.follow();
         List<SlicePlan> plans = schedule.first();
-        List<PooledSlice> starting = take(plans, builds.locked(), grants);
+        List<PooledSlice> starting = take(plans, grants);
         RuninkException failure = null;
         // The shell of a source that starts later is idle until its slice writes to it.
         for (SlicePlan plan : wires.slices()) {
@@ -301,11 +299,13 @@ final class RunProcesses {
         grants.closeBut(schedule.waiting());
     }
 
-    private List<PooledSlice> take(List<SlicePlan> plans, List<String> lock, Grants grants) {
+    private List<PooledSlice> take(List<SlicePlan> plans, Grants grants) {
         List<SliceRequest> wanted =
-                plans.stream().map(it -> Claims.request(it, grants, services)).toList();
+                plans.stream()
+                        .map(it -> Claims.request(it, grants, services, record.settings()))
+                        .toList();
         wanted.forEach(it -> requests.put(it.plan().name(), it));
-        return services.slices().take(wanted, demand, inputBytes(grants), lock);
+        return services.slices().take(wanted, demand, inputBytes(grants), record.lock());
     }
 
     /** Returns the input size, or an estimate if it is unknown or this node only has guests. */
@@ -326,7 +326,7 @@ final class RunProcesses {
         Optional<SlicePlan> next = schedule.next(finished);
         while (next.isPresent()) {
             SlicePlan plan = next.get();
-            slices.add(link(plan, take(List.of(plan), builds.now(), grants).getFirst(), output));
+            slices.add(link(plan, take(List.of(plan), grants).getFirst(), output));
             claim(slices.size() - 1, grants);
             grants.closeBut(schedule.waiting());
             next = schedule.next(finished);

@@ -15,6 +15,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
+import io.runink.api.plugin.RunSettings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.api.slice.SinkTask;
@@ -106,7 +107,8 @@ public final class SinkSlices implements SinkFinisher {
                             output.guarding(services.secrets().apply(assignment.run())),
                             egress,
                             home)) {
-                SliceRequest request = Claims.request(plan, grants, services);
+                RunSettings settings = record == null ? RunSettings.NONE : record.settings();
+                SliceRequest request = Claims.request(plan, grants, services, settings);
                 List<String> lock = record == null ? List.of() : record.lock();
                 SliceDemand demand = SliceDemand.once(assignment, archive.dag());
                 PooledSlice taken =

@@ -4,6 +4,8 @@ import io.runink.cli.command.HelpOption;
 import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.cli.console.Table;
+import io.runink.cli.golden.GoldenScreen;
+import io.runink.service.golden.GoldenResult;
 import io.runink.service.plugin.ConfigService;
 import io.runink.service.plugin.ConfigService.ChangeSetting;
 import io.runink.service.plugin.ConfigService.ResetSetting;
@@ -22,10 +24,13 @@ import picocli.CommandLine.Parameters;
         name = "config",
         addMethodSubcommands = false,
         description = "Show or change plugin and node settings.",
-        synopsisSubcommandLabel = "(list | show | set | unset)",
+        synopsisSubcommandLabel = "(list | show | set | unset | try)",
         footerHeading = "%nExample:%n",
         footer = "  runi config set csv batch-rows 1000")
 public final class ConfigCommand {
+
+    private static final String PLUGIN = "Name of a plugin, or of a feature that it provides.";
+    private static final String KEY = "Setting name, from 'runi config show'.";
 
     @Mixin HelpOption help = new HelpOption();
 
@@ -55,12 +60,7 @@ public final class ConfigCommand {
             footer = "  runi config show csv")
     int show(
             @Mixin StandardOptions standard,
-            @Parameters(
-                            paramLabel = "PLUGIN",
-                            description =
-                                    "Name of a plugin, or of a feature that it"
-                                            + " provides, such as a step.")
-                    String name,
+            @Parameters(paramLabel = "PLUGIN", description = PLUGIN) String name,
             @Option(
                             names = "--node",
                             paramLabel = "NAME",
@@ -83,21 +83,21 @@ public final class ConfigCommand {
             })
     int set(
             @Mixin StandardOptions standard,
-            @Parameters(
-                            paramLabel = "PLUGIN",
-                            description =
-                                    "Name of a plugin, or of a feature that it"
-                                            + " provides, such as a step.")
-                    String name,
-            @Parameters(paramLabel = "KEY", description = "Setting name, from 'runi config show'.")
-                    String key,
+            @Parameters(paramLabel = "PLUGIN", description = PLUGIN) String name,
+            @Parameters(paramLabel = "KEY", description = KEY) String key,
             @Parameters(paramLabel = "VALUE", description = "An integer.") String value,
             @Option(
                             names = "--node",
                             paramLabel = "NAME",
                             description = "Override the cluster's value on one node only.")
-                    @Nullable String node) {
-        return answer(service().set(session.caller(), new ChangeSetting(name, key, value, node)));
+                    @Nullable String node,
+            @Option(
+                            names = "--for-herd",
+                            paramLabel = "HERD",
+                            description = "Use the value only in the runs of one herd.")
+                    @Nullable String herd) {
+        return answer(
+                service().set(session.caller(), new ChangeSetting(name, key, value, node, herd)));
     }
 
     @Command(
@@ -109,14 +109,55 @@ public final class ConfigCommand {
             @Mixin StandardOptions standard,
             @Parameters(paramLabel = "PLUGIN", description = "Name of a plugin or service.")
                     String name,
-            @Parameters(paramLabel = "KEY", description = "Setting name, from 'runi config show'.")
-                    String key,
+            @Parameters(paramLabel = "KEY", description = KEY) String key,
             @Option(
                             names = "--node",
                             paramLabel = "NAME",
                             description = "Remove the override of this node.")
-                    @Nullable String node) {
-        return answer(service().unset(session.caller(), new ResetSetting(name, key, node)));
+                    @Nullable String node,
+            @Option(
+                            names = "--for-herd",
+                            paramLabel = "HERD",
+                            description = "Remove the value of this herd.")
+                    @Nullable String herd) {
+        return answer(service().unset(session.caller(), new ResetSetting(name, key, node, herd)));
+    }
+
+    @Command(
+            name = "try",
+            description = {
+                "Show which rows a value would change, without applying it.",
+                "",
+                "Repeats a run with both values, and publishes nothing. Exits with"
+                        + " status 1 if the rows differ."
+            },
+            footerHeading = "%nExample:%n",
+            footer = "  runi config try my-check extra-words 4")
+    int trial(
+            @Mixin StandardOptions standard,
+            @Parameters(paramLabel = "PLUGIN", description = "Name of a plugin.") String name,
+            @Parameters(paramLabel = "KEY", description = KEY) String key,
+            @Parameters(paramLabel = "VALUE", description = "An integer.") String value,
+            @Option(
+                            names = "--run",
+                            paramLabel = "ID",
+                            defaultValue = "",
+                            description = "Run to repeat (default: the last with the plugin).")
+                    String run,
+            @Option(
+                            names = "--for-herd",
+                            paramLabel = "HERD",
+                            defaultValue = "",
+                            description = "Select a run of this herd.")
+                    String herd) {
+        GoldenResult result =
+                service()
+                        .trial(
+                                session.caller(),
+                                new ConfigService.TrySetting(name, key, value, run, herd));
+        new GoldenScreen(session).show(result);
+        session.console().answer(result, () -> session.console().line("The setting is unchanged."));
+        return GoldenScreen.exit(result);
     }
 
     private int answer(SettingList list) {
@@ -150,6 +191,12 @@ public final class ConfigCommand {
                     it.plugin().equals("io.runink.retention")
                             ? "Node '%s' had %s %s %d; the longest limit applies to all nodes."
                             : "Node '%s' overrides %s %s with %d.";
+            for (ConfigService.HerdValue own : it.herds()) {
+                session.console()
+                        .line(
+                                "Herd '%s' overrides %s %s with %d."
+                                        .formatted(own.herd(), it.plugin(), it.key(), own.value()));
+            }
             for (ConfigService.NodeValue own : it.overrides()) {
                 session.console()
                         .line(format.formatted(own.node(), it.plugin(), it.key(), own.value()));

@@ -81,7 +81,7 @@ public final class PluginCommand {
             })
     int make(
             @Mixin StandardOptions standard,
-            @Parameters(paramLabel = "KIND", description = "connector or check.") String kind,
+            @Parameters(paramLabel = "KIND", description = "connector, check or step.") String kind,
             @Parameters(
                             paramLabel = "NAME",
                             description =

@@ -95,6 +95,7 @@ record RunDetails(Session session) {
                             console.line(
                                     "  plugin:   " + build + " in " + String.join(", ", steps)));
         }
+        run.settings().forEach((key, value) -> console.line("  setting:  " + key + " = " + value));
         if (run.status().equals(RunStatus.HELD.text())) {
             run.publications()
                     .forEach(it ->

@@ -37,7 +37,8 @@ public enum ControlError implements ErrorCode {
     NODE_SILENT("RNK-CONTROL-029", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     ENGINE_UNKNOWN("RNK-CONTROL-040", ErrorType.USER, ExitStatus.BAD_INPUT),
     FILES_ELSEWHERE("RNK-CONTROL-041", ErrorType.RESOURCES, ExitStatus.REFUSED),
-    RESERVED_DIRECTORY("RNK-CONTROL-042", ErrorType.USER, ExitStatus.BAD_INPUT);
+    RESERVED_DIRECTORY("RNK-CONTROL-042", ErrorType.USER, ExitStatus.BAD_INPUT),
+    SETTING_INVALID("RNK-CONTROL-043", ErrorType.USER, ExitStatus.BAD_INPUT);
 
     private final String code;
     private final ErrorType type;

@@ -66,7 +66,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
                                 + " --canary"));
     }
 
-    private static boolean uses(RunRecord run, String plugin) {
+    static boolean uses(RunRecord run, String plugin) {
         return run.lock().stream().anyMatch(it -> it.startsWith(plugin + " "));
     }
 
@@ -107,7 +107,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
         return context.need(GoldenTests.class).compare(context.caller(), outputs);
     }
 
-    private static boolean completed(RunReport report) {
+    static boolean completed(RunReport report) {
         return report.status().equals(RunStatus.COMPLETED.text());
     }
 

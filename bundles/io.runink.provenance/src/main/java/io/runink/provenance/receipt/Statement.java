@@ -73,6 +73,7 @@ record Statement(
             // For each reused slice, the number of claims that it had served before.
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> reusedSlices,
             Set<String> plugins,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings,
             List<HashedContract> contracts,
             List<RunReport.Input> inputs,
             List<RunReport.Output> outputs,
@@ -104,6 +105,7 @@ record Statement(
                         Optional.ofNullable(run.origin()).map(RunOrigin::engine).orElse(""),
                         reusedSlices(report),
                         plugins(run, report),
+                        run.settings().values(),
                         dag == null
                                 ? List.of()
                                 : dag.contracts().stream().map(Statement::contract).toList(),
@@ -169,7 +171,7 @@ record Statement(
         return slices;
     }
 
-    /** Returns the locked builds, and those that an update installed during the run. */
+    /** In earlier versions, a run could also use builds that were installed while it ran. */
     private static Set<String> plugins(RunRecord run, RunReport report) {
         Set<String> plugins = new TreeSet<>(run.lock());
         report.steps().forEach(step -> plugins.addAll(step.plugins()));

@@ -53,7 +53,7 @@ final class OutputBuilder {
         this.context = context;
         this.erased = context.grants().erased();
         this.edges = edges;
-        this.rules = new RuleBinder(context.plugins(), memory);
+        this.rules = new RuleBinder(context.plugins(), memory, context.claim());
         this.counters = counters;
         this.report = report;
     }

@@ -238,7 +238,8 @@ final class StepBuilder {
                         memory.spill(),
                         context.secrets(),
                         context.allocator(),
-                        QueryThreads.of(context.dag(), node));
+                        QueryThreads.of(context.dag(), node),
+                        context.plugins().stepSettings(plug.step(), context.claim()));
         return PluginStep.create(
                         context.plugins().step(plug.step()),
                         wanted,

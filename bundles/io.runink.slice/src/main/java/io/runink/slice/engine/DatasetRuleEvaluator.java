@@ -24,7 +24,7 @@ final class DatasetRuleEvaluator {
     static void judge(SliceContext context, List<PartAnswer> answers, QualityReport report) {
         MemoryBudget memory =
                 new MemoryBudget(context.claim(), context.plugins(), new GrantedSpill(null, 0));
-        RuleBinder binder = new RuleBinder(context.plugins(), memory);
+        RuleBinder binder = new RuleBinder(context.plugins(), memory, context.claim());
         for (String node : context.claim().slice().nodes()) {
             Contract contract = PartRounds.enforced(context.claim().dag(), node).orElse(null);
             if (contract == null) {

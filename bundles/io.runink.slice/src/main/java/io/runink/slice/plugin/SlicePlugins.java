@@ -4,6 +4,7 @@ import aQute.bnd.annotation.spi.ServiceConsumer;
 import io.runink.api.dag.PythonStep;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plugin.StepTrait;
+import io.runink.api.slice.Claim;
 import io.runink.slice.error.Failures;
 import io.runink.slice.error.SliceError;
 import io.runink.spi.connector.Connector;
@@ -279,5 +280,21 @@ public final class SlicePlugins {
 
     private static RuninkException missing(SliceError error, String found) {
         return error.exception(found, "install the plugin, then run again");
+    }
+
+    /** Returns the settings that a claim has for a kind of check. */
+    public Map<String, String> checkSettings(String kind, Claim claim) {
+        return settings(checks.get(kind), claim);
+    }
+
+    /** Returns the settings that a claim has for a step. */
+    public Map<String, String> stepSettings(String name, Claim claim) {
+        return settings(steps.get(name), claim);
+    }
+
+    private static Map<String, String> settings(@Nullable Provided<?> found, Claim claim) {
+        return found == null
+                ? Map.of()
+                : claim.configuration().getOrDefault(found.plugin(), Map.of());
     }
 }

@@ -171,7 +171,9 @@ public final class StepTask {
                         memory.stepBytes(step.step()),
                         spill,
                         Secrets.NONE,
-                        allocator);
+                        allocator,
+                        1,
+                        plugins.stepSettings(step.step(), claim));
         List<Stage> inputs =
                 PluginStep.create(
                                 plugins.step(step.step()),

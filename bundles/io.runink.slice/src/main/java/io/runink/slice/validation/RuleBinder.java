@@ -5,6 +5,7 @@ import io.runink.api.contract.Field;
 import io.runink.api.contract.FieldPath;
 import io.runink.api.contract.Rule;
 import io.runink.api.contract.RuleClass;
+import io.runink.api.slice.Claim;
 import io.runink.slice.error.SliceError;
 import io.runink.slice.plugin.MemoryBudget;
 import io.runink.slice.plugin.SlicePlugins;
@@ -14,6 +15,7 @@ import io.runink.spi.contract.CheckResources;
 import io.runink.spi.spill.SpillFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Creates the checks for the rules that a slice enforces, and assigns memory to them. */
 public final class RuleBinder {
@@ -26,8 +28,10 @@ public final class RuleBinder {
 
     private final SlicePlugins plugins;
     private final MemoryBudget memory;
+    private final Claim claim;
 
-    public RuleBinder(SlicePlugins plugins, MemoryBudget memory) {
+    public RuleBinder(SlicePlugins plugins, MemoryBudget memory, Claim claim) {
+        this.claim = claim;
         this.plugins = plugins;
         this.memory = memory;
     }
@@ -64,7 +68,12 @@ public final class RuleBinder {
                         .map(c -> FieldPath.parse(c).in(contract.fields()).orElseThrow())
                         .toList();
         try {
-            return factory.create(rule, fields, resources(rule.category()));
+            CheckResources limits = resources(rule.category());
+            Map<String, String> settings = plugins.checkSettings(rule.kind(), claim);
+            return factory.create(
+                    rule,
+                    fields,
+                    new CheckResources(limits.memoryBytes(), limits.spill(), settings));
         } catch (IllegalArgumentException e) {
             throw SliceError.RULE_REFUSED.exception(
                     "rule '"

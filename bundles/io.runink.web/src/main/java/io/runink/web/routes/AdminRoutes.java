@@ -38,6 +38,7 @@ import io.runink.service.access.SecretService.SecretList;
 import io.runink.service.access.SecretService.SecretName;
 import io.runink.service.access.SecretService.SecretQuery;
 import io.runink.service.access.SecretService.SecretSummary;
+import io.runink.service.golden.GoldenResult;
 import io.runink.service.herd.HerdService;
 import io.runink.service.herd.HerdService.ConnectionList;
 import io.runink.service.herd.HerdService.ConnectionQuery;
@@ -247,17 +248,27 @@ final class AdminRoutes {
                                     SettingQuery.class,
                                     SettingList.class),
                     CONFIG.put("config/{service}", "putSetting", "Change a setting")
-                            .accepts("setting*", "value*", "node")
+                            .accepts("setting*", "value*", "node", "herd")
                             .calls(
                                     NODE_WRITE,
                                     ConfigService::set,
                                     ChangeSetting.class,
                                     SettingList.class),
+                    CONFIG.post(
+                                    "config/{service}/trial",
+                                    "trySetting",
+                                    "Compare the rows of two values")
+                            .accepts("setting*", "value*", "run", "herd")
+                            .calls(
+                                    NODE_WRITE,
+                                    ConfigService::trial,
+                                    ConfigService.TrySetting.class,
+                                    GoldenResult.class),
                     CONFIG.delete(
                                     "config/{service}",
                                     "deleteSetting",
                                     "Unset a setting or override")
-                            .accepts("setting!", "node")
+                            .accepts("setting!", "node", "herd")
                             .calls(
                                     NODE_WRITE,
                                     ConfigService::unset,

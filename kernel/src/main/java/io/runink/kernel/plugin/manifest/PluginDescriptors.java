@@ -6,13 +6,16 @@ import io.runink.api.plugin.CheckDescriptor;
 import io.runink.api.plugin.ConfigKey;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
+import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.api.plugin.TaskDescriptor;
 import io.runink.kernel.error.PluginError;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param connectors its sources and sinks
  * @param checks the rules that it executes
  * @param steps the steps that it executes
+ * @param rowSettings the settings of its checks and steps
  */
 public record PluginDescriptors(
         List<ConnectorDescriptor> connectors,
         List<CheckDescriptor> checks,
-        List<StepDescriptor> steps) {
+        List<StepDescriptor> steps,
+        List<ConfigKey> rowSettings) {
 
     static final String CONNECTOR = "runink.connector";
     static final String CHECK = "runink.check";
@@ -44,12 +49,19 @@ public record PluginDescriptors(
         connectors = List.copyOf(connectors);
         checks = List.copyOf(checks);
         steps = List.copyOf(steps);
+        rowSettings = List.copyOf(rowSettings);
     }
 
     /** The entries of a plugin's jar. */
     public interface Entries {
         /** Returns the bytes of an entry; null if it does not exist. */
         byte @Nullable [] read(String name) throws IOException;
+    }
+
+    /** Describes a build that has these extensions. */
+    public Plugin plugin(String name, String version, String sha256, Path jar) {
+        return new Plugin(
+                name, version, sha256, jar, connectors, checks, steps, false, rowSettings);
     }
 
     public boolean isEmpty() {
@@ -69,21 +81,20 @@ public record PluginDescriptors(
         List<ConnectorDescriptor> connectors = new ArrayList<>();
         List<CheckDescriptor> checks = new ArrayList<>();
         List<StepDescriptor> steps = new ArrayList<>();
+        List<ConfigKey> rowSettings = new ArrayList<>();
         for (ManifestHeader.Clause clause : clauses) {
+            CapabilityAttributes attributes = new CapabilityAttributes(clause.attributes());
             try {
                 if (clause.namespace().equals(CONNECTOR)) {
-                    connectors.add(
-                            connector(
-                                    plugin,
-                                    new CapabilityAttributes(clause.attributes()),
-                                    entries));
+                    connectors.add(connector(plugin, attributes, entries));
                 } else if (clause.namespace().equals(CHECK)) {
-                    checks.add(check(plugin, new CapabilityAttributes(clause.attributes())));
+                    checks.add(check(plugin, attributes));
+                    rowSettings.addAll(settings(attributes, entries));
                 } else if (clause.namespace().equals(STEP)) {
-                    steps.add(
-                            StepCapability.read(
-                                    plugin, new CapabilityAttributes(clause.attributes())));
+                    steps.add(StepCapability.read(plugin, attributes));
+                    rowSettings.addAll(settings(attributes, entries));
                 }
+                requireUnambiguous(rowSettings, connectors);
             } catch (IllegalArgumentException e) {
                 throw PluginError.CAPABILITY.exception(
                         "capability '"
@@ -95,7 +106,7 @@ public record PluginDescriptors(
                         "correct the capability that the plugin's build declares");
             }
         }
-        return new PluginDescriptors(connectors, checks, steps);
+        return new PluginDescriptors(connectors, checks, steps, rowSettings);
     }
 
     private static ConnectorDescriptor connector(
@@ -108,18 +119,11 @@ public record PluginDescriptors(
                             + "', expected source, sink"
                             + " or both");
         }
-        List<ConfigKey> keys =
-                new ArrayList<>(
-                        attributes.texts("configuration").stream().map(ConfigKey::parse).toList());
-        String settings = attributes.textOr("settings", SettingsClass.NONE);
-        if (!settings.equals(SettingsClass.NONE)) {
-            keys.addAll(SettingsClass.keys(settings, file(SettingsClass.entry(settings), entries)));
-        }
         return new ConnectorDescriptor(
                 attributes.text("scheme"),
                 directions,
                 plugin,
-                keys,
+                settings(attributes, entries),
                 attributes.texts("sourceOptions").stream().map(FormatOption::parse).toList(),
                 attributes.texts("sinkOptions").stream().map(FormatOption::parse).toList(),
                 address(attributes),
@@ -135,6 +139,31 @@ public record PluginDescriptors(
                         .map(it -> TaskDescriptor.parse(it, attributes.texts("taskOptions")))
                         .toList(),
                 Boolean.parseBoolean(attributes.textOr("takeover", "false")));
+    }
+
+    private static List<ConfigKey> settings(CapabilityAttributes attributes, Entries entries) {
+        List<ConfigKey> keys =
+                new ArrayList<>(
+                        attributes.texts("configuration").stream().map(ConfigKey::parse).toList());
+        String settings = attributes.textOr("settings", SettingsClass.NONE);
+        if (!settings.equals(SettingsClass.NONE)) {
+            keys.addAll(SettingsClass.keys(settings, file(SettingsClass.entry(settings), entries)));
+        }
+        return keys;
+    }
+
+    /** All extensions of a plugin share one value for each name. */
+    private static void requireUnambiguous(
+            List<ConfigKey> keys, List<ConnectorDescriptor> connectors) {
+        for (ConfigKey key : keys) {
+            if (Stream.concat(
+                            keys.stream(),
+                            connectors.stream().flatMap(it -> it.configuration().stream()))
+                    .anyMatch(it -> it.name().equals(key.name()) && !it.equals(key))) {
+                throw new IllegalArgumentException(
+                        "setting '" + key.name() + "' has two different declarations");
+            }
+        }
     }
 
     private static String address(CapabilityAttributes attributes) {

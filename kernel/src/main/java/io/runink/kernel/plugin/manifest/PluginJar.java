@@ -124,14 +124,7 @@ public record PluginJar(
 
     /** Returns the description that other modules see once the plugin is installed. */
     public Plugin plugin() {
-        return new Plugin(
-                name,
-                version,
-                sha256,
-                file,
-                descriptors.connectors(),
-                descriptors.checks(),
-                descriptors.steps());
+        return descriptors.plugin(name, version, sha256, file);
     }
 
     /** Returns a problem for each extension that another plugin already provides. */

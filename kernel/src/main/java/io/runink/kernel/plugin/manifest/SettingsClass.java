@@ -13,14 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Parses the class file of the record that declares a connector's settings, without loading the
- * class.
+ * Parses the class file of the record that declares a plugin's settings, without loading the class.
  */
 final class SettingsClass {
 
     private static final String SETTING = "Lio/runink/spi/connector/Setting;";
 
-    /** The value of {@code ConnectorPlugin.settings} if a connector specifies no record. */
+    /** The value of the attribute {@code settings} if a plugin specifies no record. */
     static final String NONE = "java.lang.Record";
 
     private SettingsClass() {}

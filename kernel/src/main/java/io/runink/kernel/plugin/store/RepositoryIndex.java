@@ -179,14 +179,11 @@ final class RepositoryIndex {
                 PluginDescriptors.of(name, clauses, entry -> PluginJar.entry(jar, entry));
         if (!found.isEmpty()) {
             plugins.add(
-                    new Plugin(
+                    found.plugin(
                             name,
                             String.valueOf(identity.getOrDefault("version", "0.0.0")),
                             sha256.toLowerCase(Locale.ROOT),
-                            jar,
-                            found.connectors(),
-                            found.checks(),
-                            found.steps()));
+                            jar));
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class ProjectGenerator {
 
     /** The plugin kinds, which are also the names of the bundled template directories. */
-    static final List<String> KINDS = List.of("connector", "check");
+    static final List<String> KINDS = List.of("connector", "check", "step");
 
     private static final String HERD = ".herd";
 
@@ -35,7 +35,7 @@ public final class ProjectGenerator {
     public int generate(String kind, String name, String group) {
         if (!KINDS.contains(kind)) {
             throw ServiceError.WRONG_USAGE.exception(
-                    "unknown plugin kind '" + kind + "', expected " + String.join(" or ", KINDS),
+                    "unknown plugin kind '" + kind + "', expected one of " + KINDS,
                     "see 'runi plugin new --help'");
         }
         Path distribution = session.kernel().distribution();

@@ -3,6 +3,8 @@ package @PACKAGE@;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
 import io.runink.api.contract.RuleClass;
+import io.runink.spi.connector.Setting;
+import io.runink.spi.connector.SettingsRecord;
 import io.runink.spi.contract.Check;
 import io.runink.spi.contract.CheckBatch;
 import io.runink.spi.contract.CheckFactory;
@@ -24,12 +26,18 @@ public @interface @TYPE@ {
     /** The maximum number of words. */
     int value();
 
+    /** Operators change these with {@code runi config set}. */
+    record Settings(
+            @Setting(value = "words allowed beyond a rule's limit", standard = 0, max = 100)
+                    int extraWords) {}
+
     /** Creates the check for a rule. */
     @CheckPlugin(
             kind = "@NAME@",
             category = RuleClass.RECORD,
             annotations = "@PACKAGE@.@TYPE@",
             types = "string",
+            settings = Settings.class,
             summary = "Limits the number of words in a string.")
     final class Factory implements CheckFactory {
 
@@ -45,7 +53,8 @@ public @interface @TYPE@ {
             if (most < 1) {
                 throw new IllegalArgumentException("'value' is '" + most + "', expected 1 or more");
             }
-            return new Words(rule.columns().getFirst(), most, new TextColumn());
+            int extra = SettingsRecord.of(Settings.class, resources.configuration()).extraWords();
+            return new Words(rule.columns().getFirst(), most + extra, new TextColumn());
         }
     }
 

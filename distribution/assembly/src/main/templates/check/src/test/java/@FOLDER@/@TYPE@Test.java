@@ -24,4 +24,16 @@ final class @TYPE@Test {
                         DataType.of(DataType.Kind.STRING),
                         Arrays.asList("two words", "more than two", null, "", " ähm  ja ")));
     }
+
+    @Test
+    void theSettingAllowsMoreWords() {
+        var suite =
+                new CheckSuite(new @TYPE@.Factory(), RuleClass.RECORD)
+                        .withSettings(Map.of("extra-words", "1"));
+        var rule = suite.rule("@NAME@", Map.of("value", List.of("1")));
+
+        assertEquals(
+                List.of(1),
+                suite.broken(rule, DataType.of(DataType.Kind.STRING), List.of("a b", "a b c")));
+    }
 }

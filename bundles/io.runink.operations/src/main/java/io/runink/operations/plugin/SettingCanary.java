@@ -1,0 +1,130 @@
+package io.runink.operations.plugin;
+
+import io.runink.api.access.Action;
+import io.runink.api.dag.DagArchive;
+import io.runink.api.dag.Program;
+import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
+import io.runink.api.plugin.Plugin;
+import io.runink.api.plugin.RunSettings;
+import io.runink.api.run.BookmarkMode;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
+import io.runink.api.run.RunRequest;
+import io.runink.api.run.RunStatus;
+import io.runink.service.ServiceError;
+import io.runink.service.context.DagStore;
+import io.runink.service.context.InternalRuns;
+import io.runink.service.context.PastRuns;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.file.TemporaryFolder;
+import io.runink.service.golden.GoldenResult;
+import io.runink.service.golden.GoldenTests;
+import io.runink.service.run.RunPurpose;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Shows the effect of a value before it applies. A past run is repeated on its current inputs, with
+ * the current value and with the new one. Neither output is published.
+ */
+public record SettingCanary(ServiceContext context, Plugin plugin, String key, String value) {
+
+    /**
+     * Compares the two repetitions.
+     *
+     * @param id the run; empty for the last one that used the plugin
+     * @param herd limits the choice of the run; empty for any herd
+     */
+    public GoldenResult compare(String id, String herd) {
+        RunRecord run = find(id, herd);
+        context.require(Action.RUN_START, run.herd());
+        context.requireChange(Action.RUN_OUTPUT, run.herd(), "config-try:" + run.run());
+        DagArchive archive = DagStore.open(context, run.dagDigest());
+        Program.unrepeatable(archive.dag(), Objects.requireNonNull(run.origin()).inputs())
+                .ifPresent(cause -> {
+                    throw unusable("in run '" + run.run() + "', " + cause);
+                });
+        String name = plugin.name() + "/" + key;
+        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+            RunReport before = repeat(run, archive, scratch.path().resolve("out"), Map.of());
+            if (!PluginCanary.completed(before)) {
+                return failed(run, "the current value", before);
+            }
+            String current =
+                    context.runs()
+                            .find(before.run())
+                            .map(it -> it.settings().values().get(name))
+                            .orElse(null);
+            if (current == null || before.rows().read() == 0) {
+                throw unusable("a repetition of run '" + run.run() + "' passes no rows to it");
+            }
+            Path actual = scratch.path().resolve("actual");
+            RunReport after = repeat(run, archive, actual, Map.of(name, value));
+            String label =
+                    "run %s, repeated with %s %s vs. %s".formatted(run.run(), key, current, value);
+            if (plugin.rowSettings().stream().noneMatch(it -> it.name().equals(key))) {
+                label += "; sinks were not tested";
+            }
+            if (!PluginCanary.completed(after)) {
+                return failed(run, label, after);
+            }
+            var outputs =
+                    new GoldenTests.OutputComparison(
+                            archive.dag(), run.scenario(), label, scratch.path(), actual);
+            return context.need(GoldenTests.class).compare(context.caller(), outputs);
+        }
+    }
+
+    private static GoldenResult failed(RunRecord run, String label, RunReport repetition) {
+        String outcome = "; its repetition " + repetition.run() + " is " + repetition.status();
+        return GoldenResult.failed(run.scenario(), label + outcome, repetition);
+    }
+
+    private RunRecord find(String id, String herd) {
+        return (id.isEmpty()
+                        ? context.runs().list().stream()
+                        : Stream.of(new PastRuns(context).require(id)))
+                .filter(it ->
+                        it.status() == RunStatus.COMPLETED && PluginCanary.uses(it, plugin.name()))
+                .filter(it -> herd.isEmpty() || it.herd().equals(herd))
+                .filter(it -> RunPurpose.of(it) != RunPurpose.TRIAL)
+                .filter(it ->
+                        it.origin() != null
+                                && it.origin().replay() == null
+                                && InternalPurpose.of(it.origin().again()).isEmpty())
+                .findFirst()
+                .orElseThrow(() -> unusable("no matching run has completed with it"));
+    }
+
+    private RuninkException unusable(String reason) {
+        return ServiceError.NOTHING_TO_REPLAY.exception(
+                "cannot try a setting of '" + plugin.name() + "': " + reason,
+                "run a pipeline that uses the plugin, or specify another run with --run");
+    }
+
+    private RunReport repeat(
+            RunRecord run, DagArchive archive, Path folder, Map<String, String> values) {
+        RunOrigin origin = Objects.requireNonNull(run.origin());
+        var target = new GoldenTests.OutputFolder(archive.dag(), folder);
+        RunRequest request =
+                RunRequest.builder(archive, Path.of(origin.workspace()))
+                        .inputs(origin.inputs())
+                        .outputs(
+                                context.need(GoldenTests.class)
+                                        .outputs(context.caller(), target)
+                                        .uris())
+                        .isolation(origin.isolation())
+                        .partition(origin.partition())
+                        .again(
+                                new RunSettings(new TreeMap<>(values))
+                                        .addedTo(BookmarkMode.RESTART.addedTo(Map.of())))
+                        .boundAs(run)
+                        .build();
+        return new InternalRuns(context, InternalPurpose.COMPARISON).run(request.inNewSlices());
+    }
+}
