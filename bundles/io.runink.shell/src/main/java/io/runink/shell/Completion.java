@@ -14,7 +14,11 @@ final class Completion {
 
     private final PluginAdmin plugins;
 
-    Completion(PluginAdmin plugins) {
+    /** Returns the names for a placeholder of a synopsis, such as {@code NODE}. */
+    private final Function<String, Stream<String>> objects;
+
+    Completion(PluginAdmin plugins, Function<String, Stream<String>> objects) {
+        this.objects = objects;
         this.plugins = plugins;
     }
 
@@ -57,9 +61,9 @@ final class Completion {
                     "plugin-pin/1",
                     "plugin-unpin/1" ->
                     names(plugins.installed(), it -> true);
-            case "config-show/1", "config-set/1", "config-unset/1" ->
+            case "config-show/1", "config-set/1", "config-try/1", "config-unset/1" ->
                     names(plugins.installed(), it -> keys(it).findAny().isPresent());
-            case "config-set/2", "config-unset/2" ->
+            case "config-set/2", "config-try/2", "config-unset/2" ->
                     plugins.installed().stream()
                             .filter(it -> it.name().equals(words[1]))
                             .flatMap(Completion::keys)
@@ -68,7 +72,16 @@ final class Completion {
                 Map<String, String> values = plugins.configuration(words[1]);
                 yield Stream.ofNullable(values.get(words[2]));
             }
-            default -> Stream.of();
+            default ->
+                    switch (words[words.length - 2]) {
+                        case "--herd", "--for-herd" -> objects.apply("HERD");
+                        case "--node" -> objects.apply("NODE");
+                        default ->
+                                ConsoleCommand.named(command)
+                                        .filter(_ -> words.length == 2)
+                                        .stream()
+                                        .flatMap(it -> objects.apply(it.arguments()));
+                    };
         };
     }
 
@@ -77,6 +90,6 @@ final class Completion {
     }
 
     private static Stream<ConfigKey> keys(Plugin plugin) {
-        return plugin.connectors().stream().flatMap(it -> it.configuration().stream());
+        return plugin.settings().stream();
     }
 }

@@ -19,7 +19,7 @@ record ConsoleCommand(String name, String arguments, List<String> runi, String s
                     command("runs", "", "runs list", "runs, newest first"),
                     command("runs-show", "ID", "runs show", "a run's rows, rules and lock"),
                     command("herds", "", "herd list", "herds, their isolation and quotas"),
-                    command("herd-show", "NAME", "herd show", "details of a herd"),
+                    command("herd-show", "HERD", "herd show", "details of a herd"),
                     command("slices", "", "slices list", "running slices"),
                     command(
                             "discover",
@@ -64,6 +64,60 @@ record ConsoleCommand(String name, String arguments, List<String> runi, String s
                     command("config-show", "PLUG-IN", "config show", "settings of one plugin"),
                     command("config-set", "PLUG-IN KEY VALUE", "config set", "changes a setting"),
                     command("config-unset", "PLUG-IN KEY", "config unset", "restores a default"),
+                    command(
+                            "config-try",
+                            "PLUG-IN KEY VALUE",
+                            "config try",
+                            "rows that a value would change"),
+                    command(
+                            "deployments",
+                            "",
+                            "deployments list",
+                            "deployments and their next runs"),
+                    command(
+                            "deployment-show",
+                            "DEPLOYMENT",
+                            "deployments show",
+                            "its schedule and recent runs"),
+                    command("deployment-run", "DEPLOYMENT", "deployments run", "starts a run now"),
+                    command(
+                            "deployment-pause",
+                            "DEPLOYMENT",
+                            "deployments pause",
+                            "pauses a deployment"),
+                    command(
+                            "deployment-resume",
+                            "DEPLOYMENT",
+                            "deployments resume",
+                            "resumes a deployment"),
+                    command(
+                            "deployment-remove",
+                            "DEPLOYMENT",
+                            "deployments remove",
+                            "removes a deployment"),
+                    command("workflows", "", "workflows list", "workflows, newest first"),
+                    command(
+                            "workflow-show",
+                            "WORKFLOW",
+                            "workflows show",
+                            "the state of its scenarios"),
+                    command(
+                            "workflow-cancel",
+                            "WORKFLOW",
+                            "workflows cancel",
+                            "cancels a workflow"),
+                    command(
+                            "workflow-retry",
+                            "WORKFLOW",
+                            "workflows retry",
+                            "continues a failed workflow"),
+                    command("alerts", "", "notices list", "open alerts"),
+                    command("alert-show", "ALERT", "notices show", "details of an alert"),
+                    command("alert-ack", "ALERT", "notices ack", "acknowledges an alert"),
+                    command("nodes", "", "nodes list", "nodes, their status and load"),
+                    command("node-show", "NODE", "nodes show", "its capabilities and runs"),
+                    command("node-drain", "NODE", "nodes drain", "stops assigning runs to a node"),
+                    command("node-resume", "NODE", "nodes resume", "ends a drain"),
                     command("doctor", "", "doctor", "checks this machine"));
 
     private static ConsoleCommand command(
@@ -88,7 +142,7 @@ record ConsoleCommand(String name, String arguments, List<String> runi, String s
         return help
                 + """
 
-                help COMMAND shows details; exit quits. Each is also a runi command.
+                help COMMAND shows details; exit quits. Each has an equivalent runi command.
                 Framework commands: lb (bundles), scr:list, scr:info NAME; full list: felix:help\
                 """;
     }

@@ -3,6 +3,7 @@ package io.runink.shell;
 import io.runink.api.command.CommandLine;
 import io.runink.api.command.Invocation;
 import io.runink.api.command.KernelInfo;
+import io.runink.service.Services;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +48,24 @@ import org.osgi.service.component.annotations.Reference;
             "osgi.command.function=config-show",
             "osgi.command.function=config-set",
             "osgi.command.function=config-unset",
+            "osgi.command.function=config-try",
+            "osgi.command.function=deployments",
+            "osgi.command.function=deployment-show",
+            "osgi.command.function=deployment-run",
+            "osgi.command.function=deployment-pause",
+            "osgi.command.function=deployment-resume",
+            "osgi.command.function=deployment-remove",
+            "osgi.command.function=workflows",
+            "osgi.command.function=workflow-show",
+            "osgi.command.function=workflow-cancel",
+            "osgi.command.function=workflow-retry",
+            "osgi.command.function=alerts",
+            "osgi.command.function=alert-show",
+            "osgi.command.function=alert-ack",
+            "osgi.command.function=nodes",
+            "osgi.command.function=node-show",
+            "osgi.command.function=node-drain",
+            "osgi.command.function=node-resume",
             "osgi.command.function=doctor"
         })
 public final class GogoCommands {
@@ -62,10 +81,11 @@ public final class GogoCommands {
     public GogoCommands(
             @Reference CommandLine commands,
             @Reference KernelInfo kernel,
-            @Reference io.runink.api.plugin.PluginAdmin plugins) {
+            @Reference io.runink.api.plugin.PluginAdmin plugins,
+            @Reference Services services) {
         this.commands = commands;
         this.kernel = kernel;
-        this.completion = new Completion(plugins);
+        this.completion = new Completion(plugins, new ArgumentNames(services)::of);
     }
 
     /**

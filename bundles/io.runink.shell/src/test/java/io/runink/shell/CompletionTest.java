@@ -11,11 +11,13 @@ import io.runink.api.plugin.Verification;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class CompletionTest {
 
-    private final Completion completion = new Completion(new InMemoryPlugins());
+    private final Completion completion =
+            new Completion(new InMemoryPlugins(), it -> Stream.of("a " + it));
 
     @Test
     void completesCommandsWithTheScopeThatWasBegun() {
@@ -36,6 +38,9 @@ final class CompletionTest {
         assertThat(completion.of("plugin-show a")).containsExactly("acme.plain", "acme.tap");
         assertThat(completion.of("discover ")).containsExactly("store://");
         assertThat(completion.of("help config-l")).containsExactly("config-list");
+        assertThat(completion.of("node-drain ")).containsExactly("a NODE");
+        assertThat(completion.of("node-drain n1 ")).isEmpty();
+        assertThat(completion.of("config-set tap rows 1 --for-herd ")).containsExactly("a HERD");
         assertThat(completion.of("runs x")).isEmpty();
     }
 
