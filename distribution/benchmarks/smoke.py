@@ -91,6 +91,7 @@ BENCHMARKS = {
         'script=$(realpath small/restate.mjs) && cd "$RESTATE" && node "$script"', "node RESTATE"
     ),
     "reuse": Benchmark("reuse/run.py --runs 1 --repeats 1"),
+    "reuse-plugins": Benchmark("reuse/run.py --plugins --repeats 1"),
     "reuse-soak": Benchmark("reuse/run.py --soak 2"),
     "schedule": Benchmark("NODES=20 WAITING=1000 PLACEMENTS=100 schedule/run"),
     "schedule-committed": Benchmark("SECONDS_EACH=1 CLIENTS=2 schedule/run committed"),

@@ -7,12 +7,15 @@ turns. Each needs a prepared distribution, which './runi --version' makes.
 """
 
 import argparse
+import hashlib
 import json
 import os
+import shutil
 import statistics
 import subprocess
 import tempfile
 import time
+import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -143,6 +146,39 @@ def soak(workspace: Workspace, count: int) -> None:
         print(workspace.command("slices", "list")["pool"])
 
 
+def plugin_changes(workspace: Workspace, repeats: int) -> None:
+    """Times a change together with the whole next run, which includes its first row."""
+    plugin = "io.runink.contract.value"
+    original = workspace.runi.parents[1] / f"lib/plugins/{plugin}.jar"
+
+    def next_run(*change: str) -> tuple[float, Any]:
+        start = time.monotonic()
+        workspace.command(*change)
+        run = workspace.command("run", "--dag", "dag.jar")["run"]
+        return time.monotonic() - start, workspace.command("runs", "show", run)
+
+    times = []
+    for number in range(repeats):
+        jar = Path(shutil.copy(original, workspace.directory / f"{number}.jar"))
+        with zipfile.ZipFile(jar, "a") as build:
+            build.writestr("build.txt", str(number))
+        digest = hashlib.sha256(jar.read_bytes()).hexdigest()
+        rows = str(100 + number)
+        with workspace.server():
+            cold = workspace.runs(1).elapsed
+            setting, run = next_run("config", "set", "csv", "batch-rows", rows)
+            if run["settings"]["io.runink.connector.file/batch-rows"] != rows:
+                raise SystemExit("the next run did not use the setting")
+            update, run = next_run("plugin", "update", str(jar))
+            if not any(digest in it for it in run["lock"]):
+                raise SystemExit("the next run did not use the build")
+        times.append((cold, setting, update))
+    medians = [statistics.median(it) for it in zip(*times, strict=True)]
+    names = ["first run of a server", "change a setting, and run", "update a plugin, and run"]
+    for name, seconds in zip(names, medians, strict=True):
+        print(f"| {name} | {seconds:.2f} s | {seconds / medians[0]:.2f} |")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
@@ -153,6 +189,7 @@ def main() -> None:
     parser.add_argument("--repeats", type=int, default=5, help="of cold runs and first runs")
     parser.add_argument("--all", action="store_true", help="also without reuse, and in-process")
     parser.add_argument("--soak", type=int, default=0, help="instead, observe this many runs")
+    parser.add_argument("--plugins", action="store_true", help="instead, time plugin changes")
     options = parser.parse_args()
     for variable in ("RUNINK_HOME", "RUNINK_SERVER", "RUNI_ENV"):
         os.environ.pop(variable, None)
@@ -162,6 +199,9 @@ def main() -> None:
         builds = [Workspace(options.runi.resolve(), Path(own))]
         if options.soak:
             soak(builds[0], options.soak)
+            return
+        if options.plugins:
+            plugin_changes(builds[0], options.repeats)
             return
         if options.earlier:
             builds.append(Workspace(options.earlier.resolve(), Path(other)))
