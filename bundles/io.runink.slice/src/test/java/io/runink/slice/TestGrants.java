@@ -83,7 +83,13 @@ final class TestGrants {
         public void close() {}
     }
 
-    record SpillGrant(Path file) implements Grant {
+    record SpillGrant(Scratch scratch) implements Grant {
+
+        /** Creates the file now, because a slice may start after its test has ended. */
+        SpillGrant(Path file) throws IOException {
+            this(new FileScratch(file));
+        }
+
         @Override
         public InputStream input() throws IOException {
             throw new IOException("scratch space");
@@ -92,11 +98,6 @@ final class TestGrants {
         @Override
         public OutputStream output() throws IOException {
             throw new IOException("scratch space");
-        }
-
-        @Override
-        public Scratch scratch() throws IOException {
-            return new FileScratch(file);
         }
 
         @Override
