@@ -116,6 +116,8 @@ final class DuckdbReader implements SourceReader {
         size = Files.size(file.path());
         DuckDatabase duck = database(file);
         database = duck;
+        // DuckDB keeps its descriptor, so a killed process leaves no copy from here on.
+        Files.delete(file.path());
         List<String> table = table(duck);
         List<Column> columns =
                 ask(
