@@ -96,7 +96,7 @@ final class SourceValuesIT extends HerdWithPeople {
     }
 
     @Test
-    void anAbsentMemberIsAGapUntilARunHasReadTheFile() throws IOException {
+    void aRenamedMemberIsAGapButAnOmittedOneIsNot() throws IOException {
         String row =
                 "{\"id\": \"42\", \"seen\": null, \"others\": {}, \"profile\": {\"%s\": [\""
                         + value
@@ -112,7 +112,7 @@ final class SourceValuesIT extends HerdWithPeople {
         assertThat(herd.run("compliance", "leaks").exits(1).out())
                 .contains("lacks 'profile.aliases',");
 
-        run("ids", tags);
+        herd.runi().write("all.json", "{\"id\": \"42\", \"profile\": {\"state\": \"today\"}}\n");
         herd.run("compliance", "leaks").exits(0);
     }
 

@@ -31,7 +31,7 @@ public record AbsentColumns(ServiceContext context) {
     /** Each scan starts a slice, so more files than this are scanned together. */
     private static final int FILES_MAX = 20;
 
-    /** Undeclared names may be personal, so members become "-" and columns "_". */
+    /** Undeclared names may be personal, so they become "_". */
     @SuppressWarnings("InlineFormatString")
     private static final String NAMES =
             """
@@ -40,8 +40,11 @@ public record AbsentColumns(ServiceContext context) {
                 static final Set<String> SEEN = java.util.concurrent.ConcurrentHashMap.newKeySet();
             }
             String name = fold(column);
-            if (!Set.of(%s).contains(name)) {
-                name = Set.of(%2$s).contains(name.replaceFirst("[.].*", "")) ? "-" : "_";
+            Set<String> known = Set.of(%s);
+            if (!known.contains(name)) {
+                boolean inColumn = known.stream().anyMatch(it -> fold(column).startsWith(it + "."));
+                if (inColumn && !known.contains(name.replaceFirst("[^.]*$", "{"))) return null;
+                name = "_";
             }
             return Names.SEEN.add(name) ? name : null;
             """;
@@ -60,12 +63,9 @@ public record AbsentColumns(ServiceContext context) {
                         && format.personal().findAny().isPresent()
                         && exists(by.dataset(context, source))) {
                     changed(by, source).stream()
-                            .flatMap(it -> gap(format, it, false).stream())
+                            .flatMap(it -> gap(format, it).stream())
                             .findFirst()
-                            .or(() ->
-                                    warned(by)
-                                            ? gap(format, by.uris(source), true)
-                                            : Optional.empty())
+                            .or(() -> warned(by) ? gap(format, by.uris(source)) : Optional.empty())
                             .ifPresent(it -> gaps.put(by.dataset(context, source).uri(), it));
                 }
             }
@@ -96,13 +96,8 @@ public record AbsentColumns(ServiceContext context) {
         }
     }
 
-    /**
-     * Describes the personal columns that files lack.
-     *
-     * @param accepted whether a run has read the files as they are. A column may then always have
-     *     been absent, so it counts only if an undeclared one may have replaced it
-     */
-    private Optional<String> gap(SourceFormat format, String uri, boolean accepted) {
+    /** An optional column may be absent, so it counts only beside an undeclared name. */
+    private Optional<String> gap(SourceFormat format, String uri) {
         PipelineRun by = format.by();
         RowScan.Scan scan =
                 new RowScan.Scan(
@@ -123,12 +118,13 @@ public record AbsentColumns(ServiceContext context) {
             return Optional.of("reading it failed with " + e.problems().getFirst().code());
         }
         List<String> absent = format.personalExcept(seen);
-        if (seen.isEmpty() || absent.isEmpty() || (accepted && !seen.contains("_"))) {
+        if (absent.isEmpty() || !seen.contains("_")) {
             return Optional.empty();
         }
         return Optional.of(
                 ("it lacks '%s', so text was not searched for those values; restore the name in the"
-                                + " file, or update the contract and run '%s' again")
+                                + " file, or update the contract or 'optional-columns' and run"
+                                + " '%s' again")
                         .formatted(String.join("', '", absent), by.run().scenario()));
     }
 }

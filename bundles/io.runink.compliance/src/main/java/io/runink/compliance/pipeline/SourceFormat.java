@@ -89,7 +89,7 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
         return dotted(path.subList(0, 1))
                 .flatMap(column ->
                         Stream.concat(spellings(path.getLast()), Stream.of("@"))
-                                .map(it -> column + ".." + it));
+                                .map(it -> column + ".." + it.replaceFirst(".*\\.", "")));
     }
 
     private static boolean inMap(List<Field> path) {
@@ -104,7 +104,7 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
     Stream<String> structure() {
         return Stream.concat(
                 scanned(contract().fields().stream()),
-                enclosingPaths().flatMap(it -> Stream.concat(dotted(it), parentObject(it))));
+                enclosingPaths().flatMap(it -> Stream.concat(siblings(it), parentObject(it))));
     }
 
     /** Returns the personal paths and their prefixes, up to the first map. */
@@ -113,6 +113,27 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
                 .flatMap(it -> IntStream.rangeClosed(1, it.size()).mapToObj(n -> it.subList(0, n)))
                 .filter(it -> !inMap(it))
                 .distinct();
+    }
+
+    /** Returns the names of a member, and of the others that its parent declares. */
+    private Stream<String> siblings(List<Field> path) {
+        List<Field> parent = path.subList(0, path.size() - 1);
+        return parent.isEmpty()
+                ? Stream.empty()
+                : members(parent.getLast())
+                        .flatMap(SourceFormat::spellings)
+                        .flatMap(name -> dotted(parent).map(it -> it + "." + name));
+    }
+
+    private Stream<Field> members(Field field) {
+        Stream<Field> members =
+                by.dag().contracts().stream()
+                        .filter(it -> it.name().equals(field.jsonOf()))
+                        .flatMap(it -> it.fields().stream());
+        for (DataType type = field.type(); type != null; type = type.element()) {
+            members = Stream.concat(members, type.fields().stream());
+        }
+        return members;
     }
 
     private Stream<String> parentObject(List<Field> path) {
@@ -129,7 +150,7 @@ public record SourceFormat(PipelineRun by, Node.Source source) {
         List<String> optional = source.options().getOrDefault("optional-columns", List.of());
         Predicate<String> seen = it -> names.contains(ColumnNames.fold(it));
         return enclosingPaths()
-                .filter(it -> !optional.contains(it.getFirst().name()))
+                .filter(it -> spellings(it.getFirst()).noneMatch(optional::contains))
                 .filter(it -> it.size() == 1 || parentObject(it).anyMatch(seen))
                 .filter(it -> dotted(it).noneMatch(seen))
                 .map(it -> String.join(".", it.stream().map(ColumnNames::sourceName).toList()))
