@@ -79,7 +79,7 @@ record ProjectTemplate(Path folder) {
             Class.forName("java.lang." + type);
             return true;
         } catch (ClassNotFoundException e) {
-            Pattern imported = Pattern.compile("(import [a-z.]+\\.|record |class )" + type + "\\b");
+            Pattern imported = Pattern.compile("import [a-z.]+\\." + type + ";");
             for (Path file : files()) {
                 if (imported.matcher(Files.readString(file)).find()) {
                     return true;

@@ -27,7 +27,7 @@ public @interface @TYPE@ {
     int value();
 
     /** Operators change these with {@code runi config set}. */
-    record Settings(
+    record @TYPE@Settings(
             @Setting(value = "words allowed beyond a rule's limit", standard = 0, max = 100)
                     int extraWords) {}
 
@@ -37,7 +37,7 @@ public @interface @TYPE@ {
             category = RuleClass.RECORD,
             annotations = "@PACKAGE@.@TYPE@",
             types = "string",
-            settings = Settings.class,
+            settings = @TYPE@Settings.class,
             summary = "Limits the number of words in a string.")
     final class Factory implements CheckFactory {
 
@@ -53,7 +53,8 @@ public @interface @TYPE@ {
             if (most < 1) {
                 throw new IllegalArgumentException("'value' is '" + most + "', expected 1 or more");
             }
-            int extra = SettingsRecord.of(Settings.class, resources.configuration()).extraWords();
+            var settings = SettingsRecord.of(@TYPE@Settings.class, resources.configuration());
+            int extra = settings.extraWords();
             return new Words(rule.columns().getFirst(), most + extra, new TextColumn());
         }
     }
