@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The sources whose values an approval cannot erase from text. */
 record TextGaps(ServiceContext context, VisiblePipelines pipelines, SubjectKey key) {
 
-    /** It is stored with an erasure, and identifies these gaps among its others. */
+    /** Stored erasures identify these gaps by this text, so it must not be reworded. */
     private static final String AGAIN =
             "request the erasure again before the source rows are deleted";
 

@@ -96,7 +96,7 @@ public record AbsentColumns(ServiceContext context) {
         }
     }
 
-    /** An optional column may be absent, so it counts only beside an undeclared name. */
+    /** An optional column may be absent, so it counts only if a name is undeclared. */
     private Optional<String> gap(SourceFormat format, String uri) {
         PipelineRun by = format.by();
         RowScan.Scan scan =

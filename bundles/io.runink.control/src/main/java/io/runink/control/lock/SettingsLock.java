@@ -82,7 +82,7 @@ public record SettingsLock(
             if (build.rowSettings().contains(key)) {
                 throw ControlError.SETTING_INVALID.exception(
                         "plugin '" + build.name() + "' " + build.version() + ": " + e.getMessage(),
-                        "change it with 'runi config set'," + " or use the build that accepted it");
+                        "change it with 'runi config set', or use the build that accepted it");
             }
             return Long.toString(key.standard());
         }
