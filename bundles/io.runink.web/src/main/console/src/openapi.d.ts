@@ -3359,6 +3359,7 @@ export interface components {
         /** @enum {string} */
         DatasetState: "current" | "incomplete" | "outdated" | "failed";
         DatasetStatus: {
+            acceptable: boolean;
             dataset: string;
             deployment: string;
             herd: string;
@@ -4531,11 +4532,12 @@ export interface components {
             warnings: components["schemas"]["ProblemDetail"][];
         };
         /** @enum {string} */
-        RefreshOutcome: "planned" | "unconfirmed" | "running" | "completed" | "unneeded" | "failed" | "blocked";
+        RefreshOutcome: "planned" | "unconfirmed" | "running" | "completed" | "accepted" | "unneeded" | "failed" | "blocked";
         RefreshResult: {
             steps: components["schemas"]["RefreshStep"][];
         };
         RefreshStep: {
+            acceptable: boolean;
             caution: string;
             datasets: string[];
             herd: string;
@@ -9665,6 +9667,7 @@ export interface operations {
                     dataset?: string;
                     deployment?: string;
                     repeat?: string[] | string;
+                    accept?: string[] | string;
                 };
             };
         };

@@ -27,7 +27,7 @@ export function Details({ node }: { node: GraphNode }) {
         </dl>
         <div class="do">
           {pipeline ? <a class="button" href={to(["pipelines", pipeline.herd, pipeline.name])}>Open pipeline</a> : <a class="button" href={to(["datasets"], { at: node.id })}>Open dataset</a>}
-          {node.status?.refreshable && <a class="button" href={to(["refresh"], { herd: node.status.herd })}>Refresh…</a>}
+          {node.status && (node.status.refreshable || node.status.acceptable) && <a class="button" href={to(["refresh"], { herd: node.status.herd })}>Refresh…</a>}
           {address.value.query.get("focus") !== node.id && <a class="button" href={graphLink(node.id)}>Show only its lineage</a>}
         </div>
       </Section>

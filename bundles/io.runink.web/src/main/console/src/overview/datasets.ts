@@ -21,7 +21,7 @@ export function worstFirst(all: readonly DatasetStatus[]): DatasetStatus[] {
 
 /** Returns the datasets that need a refresh, except those that only await their deployment's first run. */
 export function behind(all: readonly DatasetStatus[]): DatasetStatus[] {
-  return worstFirst(all.filter((it) => it.refreshable && (it.state !== "incomplete" || (it.partition !== "" && !it.running))));
+  return worstFirst(all.filter((it) => it.acceptable || (it.refreshable && (it.state !== "incomplete" || (it.partition !== "" && !it.running)))));
 }
 
 /** Adds the pipelines whose datasets are behind or lack rows to those with other problems. */

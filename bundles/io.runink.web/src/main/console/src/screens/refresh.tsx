@@ -42,6 +42,7 @@ function Plan({ name, steps }: { name: string; steps: readonly Step[] }) {
   const [repeat, setRepeat] = useState<readonly string[]>([]);
   const [refused, setRefused] = useState<readonly Step[]>([]);
   const cautions = new Map(steps.filter((it) => it.caution).map((it) => [it.pipeline, it.caution]));
+  const acceptable = [...new Set(steps.filter((it) => it.acceptable).map((it) => it.pipeline))];
   const started = (answer: unknown) => {
     setRefused((answer as Schemas["RefreshResult"]).steps.filter((it) => it.outcome === "failed" || it.outcome === "unconfirmed"));
     setRepeat([]);
@@ -67,7 +68,13 @@ function Plan({ name, steps }: { name: string; steps: readonly Step[] }) {
             </label>
           </p>
         ))}
-        <Deeds deeds={[{ does: "Refresh", path: "refresh", body: { herd: name, repeat }, needs: "run.start", herd: name, main: true, then: started }]} />
+        <Deeds deeds={[
+          { does: "Refresh", path: "refresh", body: { herd: name, repeat }, needs: "run.start", herd: name, main: true, then: started },
+          ...acceptable.map((pipeline) => ({
+            does: `Accept ${plain(pipeline)}`, path: "refresh", body: { herd: name, repeat, accept: [pipeline] }, needs: "run.release", herd: name, then: started,
+            ask: `Accept the earlier rows of ${plain(pipeline)} as they are, and refresh the other datasets? Correct any wrong rows first.`,
+          })),
+        ]} />
         <div aria-live="polite">
           {refused.map((it, i) => <p key={i} class="is-wrong">{plain(it.pipeline)} did not start: <Message text={it.outcome === "failed" ? it.reason : "it needs your consent above."} /></p>)}
         </div>

@@ -22,7 +22,7 @@ function shown(filter: Partial<Filter>, derived: string[] = []): string[] {
 }
 
 it("a dataset shows the most severe state that the server reports for its partitions", () => {
-  const raw = { herd: "shop", dataset: "raw", partition: "", pipeline: "Load", node: "out", deployment: "", state: "current", reason: "", refreshable: false, running: false, run: null, written: null } as const;
+  const raw = { herd: "shop", dataset: "raw", partition: "", pipeline: "Load", node: "out", deployment: "", state: "current", reason: "", refreshable: false, acceptable: false, running: false, run: null, written: null } as const;
   const totals = { ...raw, herd: "finance", pipeline: "Sum" };
   const { nodes } = buildGraph(DATASETS, PIPELINES, new Map(), new Set(), 8 * HOUR, [raw, totals, { ...totals, state: "outdated" }, totals]);
   expect(Object.fromEntries(nodes.map((node) => [node.label, node.detail]))).toMatchObject({ people: "External", raw: "Current, 3 h old", totals: "Outdated, 6 h old", new: "Not written yet" });

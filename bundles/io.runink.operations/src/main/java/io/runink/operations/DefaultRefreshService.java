@@ -134,6 +134,7 @@ public final class DefaultRefreshService implements RefreshService {
         } else {
             context.require(Action.RUN_START, request.herd());
         }
+        refresh.accept();
         return refresh;
     }
 

@@ -389,8 +389,9 @@ final class QuarantineKeysIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"upsert", "append"})
-    void aRepairedReferenceRowReachesRowsBehindTheBookmark(String mode) throws Exception {
+    @ValueSource(strings = {"refresh", "rebuild", "accept"})
+    void aRepairedReferenceRowReachesRowsBehindTheBookmark(String remedy) throws Exception {
+        String mode = remedy.equals("refresh") ? "upsert" : "append";
         scenario(FILE, "\"csv://out.csv\"");
         put(1, 1);
         put(2, 1);
@@ -421,11 +422,41 @@ final class QuarantineKeysIT {
             assertThat(herd.run("refresh").exits(0).out()).contains("affect earlier rows");
         } else {
             assertThat(herd.run("today").out()).contains("incomplete", "a refresh cannot correct");
-            assertThat(herd.json("refresh").path("steps")).isEmpty();
+            assertThat(herd.run("refresh").exits(1).out()).contains("blocked", "--accept 'Price'");
+        }
+        if (remedy.equals("rebuild")) {
             database.execute("TRUNCATE k.target");
             herd.json("run", "--scenario", "price.dsl", "--again");
+        } else if (remedy.equals("accept")) {
+            correctAndAccept();
         }
         assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,7");
         assertThat(herd.states()).containsEntry("k.target", "current");
+    }
+
+    private void correctAndAccept() throws Exception {
+        runi.write(
+                "report.dsl",
+                """
+                @contract("Item.java")
+                Scenario: Report
+                  @source("postgres://{db}/k.target", contract="Item")
+                  @sink("csv://report.csv")
+                """);
+        herd.json("run", "--scenario", "report.dsl");
+        database.execute("INSERT INTO k.target VALUES (2, 7, 1)");
+        assertThat(
+                        herd.json("refresh", "--accept", "Price", "--dry-run")
+                                .findValuesAsText("outcome"))
+                .containsExactly("accepted", "planned");
+        assertThat(herd.states()).containsEntry("report.csv", "incomplete");
+
+        assertThat(herd.json("refresh", "--accept", "Price").findValuesAsText("outcome"))
+                .containsExactly("accepted", "completed");
+
+        assertThat(folder.resolve("report.csv")).content().contains("2,7");
+        assertThat(herd.run("datasets", "status").out()).contains("a user accepted");
+        assertThat(herd.run("refresh", "--accept", "Price", "--json").codes())
+                .containsExactly("RNK-REFRESH-003");
     }
 }

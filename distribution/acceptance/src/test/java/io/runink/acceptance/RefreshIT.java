@@ -155,7 +155,8 @@ final class RefreshIT {
     void aHeldPartitionIsIncompleteAndItsRowsAreReplayedOnlyAfterPublication() throws IOException {
         String rule =
                 "@RowCount(min = 5) @OnViolation(value ="
-                        + " io.runink.api.contract.Action.HOLD_PUBLISH, of = RowCount.class) record";
+                        + " io.runink.api.contract.Action.HOLD_PUBLISH,"
+                        + " of = RowCount.class) record";
         runi.write(
                 "Item.java", Files.readString(folder.resolve("Item.java")).replace("record", rule));
         deployDaily("load", copy("Load", "in.csv", "log/"));
@@ -419,5 +420,30 @@ final class RefreshIT {
         herd.json("fire", "load", "--key", "skipped");
         herd.json("deployments", "resume", "load");
         follow(herd.awaitAlert("incomplete"));
+    }
+
+    @Test
+    void aLateFileReachesItsPartitionThroughAnUnpartitionedDataset() throws IOException {
+        runi.write("2026-03-02.csv", "id,amount\n2,5\n");
+        deployDaily("load", copy("Load", "{day}.csv", "raw/{day}.csv"));
+        backfill("load");
+        herd.json("run", "--scenario", feature("all", copy("All", "raw/*.csv", "all.csv")));
+        deployDaily(
+                "mart",
+                copy("Mart", "all.csv", "mart-{day}.csv")
+                        .replace(
+                                "@sink",
+                                "@step(\"filter\", \"'{day}'.endsWith(string(id))\")\n@sink"));
+        backfill("mart");
+        assertThat(herd.states()).containsEntry("mart-2026-03-01.csv", "outdated");
+
+        runi.write("2026-03-01.csv", "id,amount\n1,9\n");
+        herd.json("refresh");
+
+        assertThat(folder.resolve("mart-2026-03-01.csv"))
+                .content()
+                .contains("1,9")
+                .doesNotContain("2,5");
+        assertThat(herd.states().values()).containsOnly("current");
     }
 }

@@ -9,7 +9,8 @@ import io.runink.api.error.ExitStatus;
 public enum RefreshError implements ErrorCode {
     UNKNOWN("001"),
     /** A warning. */
-    NOT_REPEATED("002");
+    NOT_REPEATED("002"),
+    NOT_ACCEPTABLE("003");
 
     private final String number;
 

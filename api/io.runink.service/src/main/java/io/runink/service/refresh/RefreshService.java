@@ -27,8 +27,9 @@ public interface RefreshService {
      * @param dataset the absolute URI
      * @param node the sink or task
      * @param deployment empty if the pipeline was run manually
-     * @param reason why it is not current; otherwise empty
+     * @param reason why it is not current, or that a user has accepted it; otherwise empty
      * @param refreshable whether a refresh would run the pipeline
+     * @param acceptable whether it may lack changes behind its bookmark, which a user can accept
      * @param running whether the pipeline is running, or is about to start
      * @param run the last run that completed; null if none is known
      * @param written when that run ended
@@ -43,6 +44,7 @@ public interface RefreshService {
             DatasetState state,
             String reason,
             boolean refreshable,
+            boolean acceptable,
             boolean running,
             @Nullable String run,
             @Nullable Instant written) {}
@@ -56,8 +58,15 @@ public interface RefreshService {
      * @param dataset a dataset, which is refreshed with everything that it depends on
      * @param deployment a deployment, which is refreshed with everything before and after it
      * @param repeat the pipelines that may run although their steps have a caution
+     * @param accept the pipelines whose outputs count as right without the changes behind their
+     *     bookmarks. This requires {@code run.release}
      */
-    record RefreshRequest(String herd, String dataset, String deployment, List<String> repeat) {}
+    record RefreshRequest(
+            String herd,
+            String dataset,
+            String deployment,
+            List<String> repeat,
+            List<String> accept) {}
 
     /** The progress of a step. */
     enum RefreshOutcome {
@@ -68,6 +77,8 @@ public interface RefreshService {
         /** Its run is unfinished, for example because it is held or waits for an approval. */
         RUNNING,
         COMPLETED,
+        /** The request accepts its earlier rows, and it has nothing else to do. */
+        ACCEPTED,
         /** The steps before it changed none of its inputs. */
         UNNEEDED,
         FAILED,
@@ -85,6 +96,7 @@ public interface RefreshService {
      *
      * @param reason why it runs, or why it did not succeed
      * @param caution why it runs only if the request names it; empty if it is safe
+     * @param acceptable whether it waits for a user, who can accept its outputs instead
      * @param run its run in this refresh, once that has ended
      */
     record RefreshStep(
@@ -94,6 +106,7 @@ public interface RefreshService {
             List<String> datasets,
             String reason,
             String caution,
+            boolean acceptable,
             RefreshOutcome outcome,
             @Nullable String run) {}
 

@@ -49,6 +49,12 @@ public final class RefreshCommand implements Callable<Integer> {
             description = "Run this scenario although it is not safe to repeat.")
     List<String> repeat = new ArrayList<>();
 
+    @Option(
+            names = "--accept",
+            paramLabel = "SCENARIO",
+            description = "Accept the earlier rows of this incremental scenario as they are.")
+    List<String> accept = new ArrayList<>();
+
     @Option(names = "--dry-run", description = "Show what would run and why, and start nothing.")
     boolean dryRun;
 
@@ -64,7 +70,7 @@ public final class RefreshCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RefreshService service = session.need(RefreshService.class);
-        RefreshRequest request = new RefreshRequest(herd, dataset, deployment, repeat);
+        RefreshRequest request = new RefreshRequest(herd, dataset, deployment, repeat, accept);
         RefreshResult result =
                 dryRun
                         ? service.plan(session.caller(), request)

@@ -41,13 +41,22 @@ public record RefreshScreen(Session session) {
                     .filter(it -> !it.caution().isEmpty() && !repeat.contains(it.pipeline()))
                     .map(it ->
                             "'%s' needs your consent: %s. To run it, add --repeat '%s'."
-                                    .formatted(
-                                            it.pipeline(),
-                                            shown(it.caution()),
-                                            it.pipeline().replace("'", "'\\''")))
+                                    .formatted(it.pipeline(), shown(it.caution()), quoted(it)))
                     .distinct()
                     .forEach(console::line);
         }
+        result.steps().stream()
+                .filter(RefreshStep::acceptable)
+                .map(it ->
+                        ("If you have corrected the earlier rows of '%s', or want to keep"
+                                        + " them, add --accept '%s'.")
+                                .formatted(it.pipeline(), quoted(it)))
+                .distinct()
+                .forEach(console::line);
+    }
+
+    private static String quoted(RefreshStep step) {
+        return step.pipeline().replace("'", "'\\''");
     }
 
     /** Prints the states of datasets. */
@@ -87,7 +96,7 @@ public record RefreshScreen(Session session) {
                     "and " + (datasets.size() - SHOWN_MAX) + " more; see 'runi datasets status'");
         }
         datasets.stream()
-                .filter(it -> it.refreshable() && !it.running())
+                .filter(it -> (it.refreshable() || it.acceptable()) && !it.running())
                 .map(DatasetStatus::herd)
                 .distinct()
                 .forEach(it ->
@@ -100,7 +109,9 @@ public record RefreshScreen(Session session) {
             List<String> pipelines =
                     session
                             .need(RefreshService.class)
-                            .plan(session.caller(), new RefreshRequest(herd, "", "", List.of()))
+                            .plan(
+                                    session.caller(),
+                                    new RefreshRequest(herd, "", "", List.of(), List.of()))
                             .steps()
                             .stream()
                             .filter(it -> it.outcome() != RefreshOutcome.RUNNING)

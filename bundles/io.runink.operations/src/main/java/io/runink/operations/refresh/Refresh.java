@@ -1,9 +1,11 @@
 package io.runink.operations.refresh;
 
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.WorkflowStep;
+import io.runink.operations.state.Acceptances;
 import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
 import io.runink.operations.state.StateReader;
@@ -15,6 +17,8 @@ import io.runink.service.refresh.RefreshService.RefreshOutcome;
 import io.runink.service.refresh.RefreshService.RefreshRequest;
 import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService.RefreshStep;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,12 +64,21 @@ public final class Refresh {
     private final Set<List<String>> rereads = new HashSet<>();
     private final Map<List<String>, String> errors = new HashMap<>();
 
+    /** An acceptance covers only the changes that the plan has seen. */
+    private final Instant planned = Instant.now();
+
+    private final Set<List<String>> accepted = new HashSet<>();
+    private final List<BarnCommand> acceptances = new ArrayList<>();
+
     /** Plans a refresh. */
     public Refresh(ServiceContext context, StateReader reader, RefreshRequest request) {
         this.context = context;
         this.reader = reader;
         this.request = request;
         this.snapshot = reader.read();
+        if (!request.accept().isEmpty()) {
+            assumeAccepted();
+        }
         List<Job> selected = new RefreshScope(context, snapshot).of(request);
         Set<Job> scope = new HashSet<>(selected);
         Map<Job, Rerun> reruns = new HashMap<>();
@@ -87,15 +100,66 @@ public final class Refresh {
         }
         for (Job job : snapshot.states().keySet()) {
             Rerun rerun = reruns.get(job);
-            if (rerun != null) {
+            boolean uncorrectable =
+                    scope.contains(job)
+                            && snapshot.state(job).cause() == JobState.Cause.UNCORRECTABLE;
+            if (rerun != null || uncorrectable || accepted.contains(job.key())) {
                 job.latest().ifPresent(it -> earlierRuns.add(it.run()));
-                steps.put(job.key(), planned(job, rerun));
+                steps.put(job.key(), rerun == null ? withoutRun(job) : planned(job, rerun));
             }
         }
     }
 
-    private RefreshStep planned(Job job, Rerun rerun) {
+    private void assumeAccepted() {
+        Map<Acceptances, Instant> entries = new HashMap<>();
+        for (Job job : new RefreshScope(context, snapshot).acceptedBy(request)) {
+            accepted.add(job.key());
+            entries.put(Acceptances.of(job), planned);
+        }
+        snapshot = reader.read(entries);
+        entries.keySet().forEach(it -> acceptances.add(it.adding(planned, snapshot.image())));
+    }
+
+    /** Stores the acceptances that the plan assumes. The Barn authorizes them. */
+    public void accept() {
+        acceptances.forEach(context.barn()::submit);
+    }
+
+    private RefreshStep withoutRun(Job job) {
+        return accepted.contains(job.key())
+                ? step(job, "the request accepts its earlier rows", "", RefreshOutcome.ACCEPTED)
+                : step(job, snapshot.state(job).reason(), "", RefreshOutcome.BLOCKED);
+    }
+
+    private RefreshStep step(Job job, String reason, String caution, RefreshOutcome outcome) {
         RunDefinition it = job.definition();
+        boolean acceptable =
+                snapshot.state(job).missed().stream()
+                        .anyMatch(rows -> !rows.correctable() || !caution.isEmpty());
+        return new RefreshStep(
+                it.herd(),
+                it.scenario(),
+                it.partition(),
+                job.footprint().written(),
+                reason,
+                caution,
+                acceptable,
+                outcome,
+                newRun(job).map(EndedRun::run).orElse(null));
+    }
+
+    /** A superseded partition that only waits for the latest one has no step of its own. */
+    private boolean shown(Job job) {
+        JobState state = snapshot.state(job);
+        return !job.superseded()
+                || job.footprint().step() != null
+                || state.due()
+                || state.cause() == JobState.Cause.UNCORRECTABLE
+                || accepted.contains(job.key())
+                || started.contains(job.key());
+    }
+
+    private RefreshStep planned(Job job, Rerun rerun) {
         JobState state = snapshot.state(job);
         String reason =
                 state.pending()
@@ -109,20 +173,13 @@ public final class Refresh {
                         : rerun.confirmedBy(request.repeat(), snapshot)
                                 ? RefreshOutcome.PLANNED
                                 : RefreshOutcome.UNCONFIRMED;
-        return new RefreshStep(
-                it.herd(),
-                it.scenario(),
-                it.partition(),
-                job.footprint().written(),
-                reason,
-                rerun.caution(job, snapshot),
-                outcome,
-                null);
+        return step(job, reason, rerun.caution(job, snapshot), outcome);
     }
 
     /** Returns the steps as they were planned. */
     public RefreshResult plan() {
-        return new RefreshResult(List.copyOf(steps.values()));
+        return new RefreshResult(
+                jobs().stream().filter(this::shown).map(it -> steps.get(it.key())).toList());
     }
 
     /** Runs the steps until none can start or end without a user. An interrupt starts no more. */
@@ -280,7 +337,8 @@ public final class Refresh {
 
     /** Returns the progress of the steps, given the outcome of those that have not started. */
     public RefreshResult result(RefreshOutcome notStarted) {
-        return new RefreshResult(jobs().stream().map(it -> progress(it, notStarted)).toList());
+        return new RefreshResult(
+                jobs().stream().filter(this::shown).map(it -> progress(it, notStarted)).toList());
     }
 
     private RefreshStep progress(Job job, RefreshOutcome notStarted) {
@@ -293,6 +351,11 @@ public final class Refresh {
         if (errors.containsKey(job.key()) || run.filter(it -> !it.error().isEmpty()).isPresent()) {
             outcome = RefreshOutcome.FAILED;
             reason = errors.getOrDefault(job.key(), reason);
+        } else if (state.cause() == JobState.Cause.UNCORRECTABLE) {
+            outcome = RefreshOutcome.BLOCKED;
+            reason = state.reason();
+        } else if (!state.pending() && run.isEmpty() && accepted.contains(job.key())) {
+            return withoutRun(job);
         } else if (!state.pending() && (run.isPresent() || !inOwnWorkflow(job))) {
             outcome = run.isPresent() ? RefreshOutcome.COMPLETED : RefreshOutcome.UNNEEDED;
         } else if (job.activity() != Job.Activity.IDLE) {
@@ -312,14 +375,6 @@ public final class Refresh {
                             ? notStarted
                             : RefreshOutcome.UNCONFIRMED;
         }
-        return new RefreshStep(
-                step.herd(),
-                step.pipeline(),
-                step.partition(),
-                step.datasets(),
-                reason,
-                caution,
-                outcome,
-                run.map(EndedRun::run).orElse(null));
+        return step(job, reason, caution, outcome);
     }
 }

@@ -9,6 +9,7 @@ import io.runink.operations.state.StateSnapshot;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.refresh.RefreshError;
 import io.runink.service.refresh.RefreshService.RefreshRequest;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +58,29 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
             }
         }
         return visible.stream().filter(selected::contains).toList();
+    }
+
+    /** Returns the selected jobs that have missed rows, and that the request accepts. */
+    List<Job> acceptedBy(RefreshRequest request) {
+        List<Job> missing =
+                of(request).stream().filter(it -> !snapshot.state(it).missed().isEmpty()).toList();
+        List<Job> accepted = new ArrayList<>();
+        for (String name : request.accept()) {
+            List<Job> named =
+                    missing.stream().filter(it -> it.definition().scenario().equals(name)).toList();
+            if (named.isEmpty()) {
+                throw RefreshError.NOT_ACCEPTABLE.exception(
+                        "no selected scenario named '" + name + "' has missed rows to accept",
+                        "use '--accept' only where 'runi refresh --dry-run' offers it");
+            }
+            if (named.stream().map(it -> it.definition().herd()).distinct().count() > 1) {
+                throw RefreshError.NOT_ACCEPTABLE.exception(
+                        "scenario '" + name + "' has missed rows in several herds",
+                        "select one with '--herd'");
+            }
+            accepted.addAll(named);
+        }
+        return accepted;
     }
 
     /**

@@ -162,6 +162,11 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
         if (method == Method.REREAD && footprint.mixesPartitions()) {
             cautions.add("it would write the rows of all partitions to this one");
         }
+        if (job.superseded()
+                && (footprint.mixesPartitions()
+                        || footprint.inputs().stream().anyMatch(Footprint.Input::partitioned))) {
+            cautions.add("it would read the new rows of later partitions");
+        }
         if (job.deployed().filter(Deployed::paused).isPresent()) {
             cautions.add("its deployment is paused");
         }

@@ -4,6 +4,7 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.notice.Notice;
 import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
+import io.runink.operations.state.MissedRows;
 import io.runink.operations.state.StateSnapshot;
 import io.runink.service.history.EndedRun;
 import io.runink.service.quarantine.QuarantineService;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +30,8 @@ record StateAlerts(StateSnapshot snapshot, Instant now) {
             snapshot.states().keySet().stream()
                     .filter(it ->
                             has(it, kind)
-                                    && it.activity() == Job.Activity.IDLE
+                                    && (it.activity() == Job.Activity.IDLE
+                                            || missed(it).isPresent())
                                     && it.deployed()
                                             .filter(deployed -> !deployed.paused())
                                             .isPresent())
@@ -45,7 +48,7 @@ record StateAlerts(StateSnapshot snapshot, Instant now) {
     private boolean has(Job job, Notice.Kind kind) {
         JobState.Cause cause = snapshot.state(job).cause();
         if (kind == Notice.Kind.OUTDATED) {
-            return cause == JobState.Cause.REPAIR || cause == JobState.Cause.REPAIR_BEHIND_BOOKMARK;
+            return cause == JobState.Cause.REPAIR || missed(job).isPresent();
         }
         // A failed workflow has its own alert.
         return cause == JobState.Cause.NEVER_BUILT
@@ -54,25 +57,40 @@ record StateAlerts(StateSnapshot snapshot, Instant now) {
                         .noneMatch(it -> snapshot.state(it).state() == DatasetState.FAILED);
     }
 
+    /** Regular runs do not apply missed rows, so they neither delay nor renew the alert. */
+    private Optional<MissedRows> missed(Job job) {
+        return snapshot.state(job).missed().stream().findFirst();
+    }
+
     private Notice alert(Notice.Kind kind, List<Job> jobs) {
-        Job last = Collections.max(jobs, Comparator.comparing(it -> it.definition().partition()));
+        Job last =
+                Collections.max(
+                        jobs,
+                        Comparator.comparing((Job it) ->
+                                        missed(it)
+                                                .map(rows -> rows.period().until())
+                                                .orElse(Instant.MIN))
+                                .thenComparing(it -> it.definition().partition()));
         Deployment deployment = last.deployed().orElseThrow().deployment();
         String partition = last.definition().partition();
         long earlier = jobs.stream().map(it -> it.definition().partition()).distinct().count() - 1;
+        Optional<MissedRows> missed = missed(last);
+        String event =
+                missed.map(it -> Long.toString(it.period().until().toEpochMilli()))
+                        .or(() -> last.built().map(EndedRun::run))
+                        .orElse(partition);
         String text =
                 kind == Notice.Kind.OUTDATED
                         ? "scenario '%s' is outdated: %s"
                                 .formatted(
-                                        last.definition().scenario(), snapshot.state(last).reason())
+                                        last.definition().scenario(),
+                                        missed.map(MissedRows::reason)
+                                                .orElse(snapshot.state(last).reason()))
                         : "no run has processed partition "
                                 + partition
                                 + (earlier > 0 ? " and " + earlier + " before it" : "");
         return new Notice(
-                kind.text()
-                        + "/"
-                        + deployment.key()
-                        + "/"
-                        + last.built().map(EndedRun::run).orElse(partition),
+                kind.text() + "/" + deployment.key() + "/" + event,
                 kind,
                 deployment.herd(),
                 deployment.name(),

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param step its place in a workflow; null for none
  * @param unsafeTask whether it has a task that is not declared safe to repeat
  * @param approval whether it waits for an approval
+ * @param stepUsesPartition whether a step has a placeholder for the partition
  * @param firstHour the first hour that its partition or a placeholder denotes; empty for none
  * @param lastHour likewise, the last hour
  */
@@ -46,6 +47,7 @@ public record Footprint(
         @Nullable WorkflowStep step,
         boolean unsafeTask,
         boolean approval,
+        boolean stepUsesPartition,
         String firstHour,
         String lastHour) {
 
@@ -74,6 +76,11 @@ public record Footprint(
             return incremental
                     && source.options().containsKey(ConnectorDescriptor.SINCE)
                     && !source.readsNewFiles();
+        }
+
+        /** Returns whether a bookmark that partitions share decides which of its rows matter. */
+        boolean followsSharedBookmark() {
+            return incremental ? !ownBookmark : reference != Reference.NONE;
         }
 
         boolean sharesWatermark(Input other) {
@@ -121,6 +128,7 @@ public record Footprint(
                                         List.of()))
                         .toList(),
                 null,
+                false,
                 false,
                 false,
                 "",
@@ -178,6 +186,7 @@ public record Footprint(
                 compiled.policy().step(),
                 task != null && !task.builtIn() && !task.idempotent(),
                 task != null && task.builtIn() && task.option("approval").isPresent(),
+                keys.stream().anyMatch(key -> fillsStep(compiled, dag, key)),
                 hours.isEmpty() ? "" : hours.getFirst(),
                 hours.isEmpty() ? "" : hours.getLast());
     }
@@ -236,6 +245,13 @@ public record Footprint(
         return source.options().toString().contains(key)
                 && compiled.nodes(Node.Source.class)
                         .noneMatch(it -> it.options().equals(source.options()));
+    }
+
+    private static boolean fillsStep(Dag compiled, Dag dag, String key) {
+        return dag.nodes(Node.Step.class)
+                .anyMatch(it ->
+                        it.work().toString().contains(key)
+                                && compiled.nodes(Node.Step.class).noneMatch(it::equals));
     }
 
     private static void addUpstream(Dag dag, String node, Set<String> found) {
@@ -322,10 +338,24 @@ public record Footprint(
                 .allMatch(it -> it.effect() == WriteEffect.UPSERT && !it.partitioned());
     }
 
+    /** Returns whether a partition takes only the rows of its period from an input. */
+    boolean selectsPeriod(Input input) {
+        return input.ownBookmark()
+                || (stepUsesPartition && inputs.stream().noneMatch(Input::ownBookmark));
+    }
+
+    boolean hasBookmark() {
+        return inputs.stream().anyMatch(Input::incremental);
+    }
+
+    /** Returns whether it has a bookmark that all of its partitions advance. */
+    boolean sharesBookmark() {
+        return inputs.stream().anyMatch(it -> it.incremental() && !it.ownBookmark());
+    }
+
     /** Returns whether ignoring its bookmarks writes the rows of all partitions to one of them. */
     public boolean mixesPartitions() {
-        return inputs.stream().anyMatch(it -> it.incremental() && !it.ownBookmark())
-                && outputs.stream().anyMatch(Output::partitioned);
+        return sharesBookmark() && outputs.stream().anyMatch(Output::partitioned);
     }
 
     boolean replaces(String uri) {

@@ -7,6 +7,7 @@ import io.runink.api.workflow.Workflow;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
 import io.runink.service.quarantine.QuarantineService;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,10 +15,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +57,11 @@ public final class Job {
     /** When its pipeline first began to build a later partition. */
     Instant overtaken = Instant.MAX;
 
-    /** The built partitions of its pipeline, which may share bookmarks; empty if it is not one. */
-    List<Job> partitions = List.of();
+    /** The partitions with which it shares a bookmark; null if it shares none, or was not built. */
+    @Nullable BookmarkUse shared;
 
-    /** When any of those last began to read all rows. */
-    Instant pipelineReread = RunGroup.NEVER;
+    /** When users accepted its outputs despite missed rows. */
+    final NavigableSet<Instant> accepted = new TreeSet<>();
 
     /** Whether the Barn lists its partition as complete, even if the history has no run of it. */
     boolean complete;
@@ -79,7 +82,7 @@ public final class Job {
     String deleted = "";
 
     /** The periods in which rows were missing until a later run loaded their keys. */
-    final Map<RunGroup.Period, QuarantineService.Reload> reloaded = new HashMap<>();
+    final Map<Period, QuarantineService.Reload> reloaded = new HashMap<>();
 
     /** When a user last withdrew a correction of its rows. */
     Instant withdrawn = RunGroup.NEVER;
@@ -161,9 +164,7 @@ public final class Job {
         rejecting.put(
                 EndedRun.of(open.run(), Objects.requireNonNull(open.run().report())),
                 open.superseded());
-        open.loaded()
-                .forEach(it ->
-                        reloaded.put(new RunGroup.Period(open.run().started(), it.until()), it));
+        open.loaded().forEach(it -> reloaded.put(new Period(open.run().started(), it.until()), it));
         withdrawn = RunGroup.later(withdrawn, open.withdrawn());
         if (open.rows() > 0) {
             rejected.put(open.run().run(), open.rows());
@@ -214,8 +215,74 @@ public final class Job {
         return regular().map(RunGroup::reread).reduce(RunGroup.NEVER, RunGroup::later);
     }
 
-    /** Returns when it last began to read all rows, if its bookmarks are its own. */
-    Instant reread() {
-        return RunGroup.later(firstRead(), restarted());
+    /** Returns what distinguishes the bookmarks of one scenario: parameters and sinks. */
+    List<Object> consumer() {
+        return List.of(
+                definition.bindings().parameters(),
+                footprint.outputs().stream()
+                        .filter(it -> !it.partitioned())
+                        .map(Footprint.Output::uri)
+                        .toList());
+    }
+
+    BookmarkUse bookmarkUse() {
+        return shared == null ? BookmarkUse.of(List.of(this)) : shared;
+    }
+
+    /** Returns the latest partition that shares its bookmark, which may be itself. */
+    Job representative() {
+        return shared == null ? this : shared.latest();
+    }
+
+    /** Returns whether a later partition has advanced its bookmark, so it cannot be repeated. */
+    public boolean superseded() {
+        return !representative().equals(this);
+    }
+
+    /** Returns whether only the latest partition can read the changes of an input. */
+    boolean leavesToLatest(Footprint.@Nullable Input input) {
+        return superseded() && input != null && input.followsSharedBookmark();
+    }
+
+    /** Returns the first acceptance after a time, or {@link StateRules#OPEN}. */
+    Instant acceptedAfter(Instant time) {
+        return Objects.requireNonNullElse(accepted.ceiling(time), StateRules.OPEN);
+    }
+
+    /** Runs before the retained ones may have been at any time. */
+    boolean ranDuring(Period period) {
+        return regular()
+                .anyMatch(runs ->
+                        (forgotten(runs, period.from()) && runs.first().isBefore(period.until()))
+                                || runs.periods().stream()
+                                        .anyMatch(it ->
+                                                it.until().isAfter(period.from())
+                                                        && it.from().isBefore(period.until())));
+    }
+
+    /** Returns whether the first run after a time may no longer be among the retained ones. */
+    static boolean forgotten(RunGroup runs, Instant time) {
+        return runs.periods().size() == RunGroup.PERIODS_MAX
+                && runs.periods().getFirst().from().isAfter(time);
+    }
+
+    /** Returns the end of the first run that began after a time, or {@link StateRules#OPEN}. */
+    Instant firstBuildAfter(Instant time) {
+        Instant first = StateRules.OPEN;
+        for (RunGroup runs : regular().toList()) {
+            List<Period> builds = runs.periods();
+            // If that run is no longer among the retained ones, it is assumed to have been prompt.
+
+            Instant end =
+                    forgotten(runs, time)
+                            ? time
+                            : builds.stream()
+                                    .filter(it -> !it.from().isBefore(time))
+                                    .map(Period::until)
+                                    .findFirst()
+                                    .orElse(StateRules.OPEN);
+            first = end.isBefore(first) ? end : first;
+        }
+        return first;
     }
 }

@@ -25,7 +25,7 @@ public final class JobGraph {
     /**
      * The dependency of a job on another.
      *
-     * @param input what the job reads; null if it only requires the other in a workflow
+     * @param input what the job reads; null if it only has to wait for the other
      * @param changed when the other job last changed that
      * @param frozen whether only repairs matter, because a past partition keeps the reference data
      *     of its time
@@ -84,6 +84,10 @@ public final class JobGraph {
                     all.add(new Edge(other, null, changed(other), false));
                 }
             }
+        }
+        // The latest partition writes the rows that this one has missed.
+        if (job.superseded() && !job.footprint().mixesPartitions()) {
+            all.add(new Edge(job.representative(), null, RunGroup.NEVER, true));
         }
         edges.put(job, all);
     }

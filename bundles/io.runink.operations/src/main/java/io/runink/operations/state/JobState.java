@@ -1,20 +1,28 @@
 package io.runink.operations.state;
 
 import io.runink.service.refresh.DatasetState;
+import java.util.List;
 
 /**
  * The state of a job's datasets.
  *
- * @param reason a clause that explains it; empty if they are current
+ * @param reason a clause that explains it; empty if there is nothing to explain
+ * @param missed the changes behind its bookmark that are neither applied nor accepted, newest first
  */
-public record JobState(Cause cause, String reason) {
+public record JobState(Cause cause, String reason, List<MissedRows> missed) {
     static final JobState CURRENT = new JobState(Cause.NONE, "");
+
+    JobState(Cause cause, String reason) {
+        this(cause, reason, List.of());
+    }
 
     /** The reasons for a state. */
     public enum Cause {
         NONE(DatasetState.CURRENT),
         /** Its own rows or those of an input are in quarantine, or a run waits for a user. */
         ROWS_MISSING(DatasetState.INCOMPLETE),
+        /** It has missed rows that only a user can correct. */
+        UNCORRECTABLE(DatasetState.INCOMPLETE),
         UPSTREAM_MISSING(DatasetState.INCOMPLETE),
         NEVER_BUILT(DatasetState.INCOMPLETE),
         UPSTREAM(DatasetState.OUTDATED),
@@ -39,7 +47,7 @@ public record JobState(Cause cause, String reason) {
 
     /** Returns whether the job or one that it depends on must run. */
     public boolean pending() {
-        return cause != Cause.NONE && cause != Cause.ROWS_MISSING;
+        return cause != Cause.NONE && cause != Cause.ROWS_MISSING && cause != Cause.UNCORRECTABLE;
     }
 
     /** Returns whether the job must run even if no other does. */

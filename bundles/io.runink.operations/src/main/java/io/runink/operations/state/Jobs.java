@@ -186,30 +186,16 @@ final class Jobs {
                 .forEach(it -> {
                     markOvertaken(it);
                     it.stream()
-                            .collect(Collectors.groupingBy(Jobs::consumer))
+                            .filter(job -> job.footprint().sharesBookmark())
+                            .collect(Collectors.groupingBy(Job::consumer))
                             .values()
                             .forEach(Jobs::shareBookmarks);
                 });
     }
 
-    /** Other parameters or other sinks have other bookmarks. */
-    private static List<Object> consumer(Job job) {
-        return List.of(
-                job.definition().bindings().parameters(),
-                job.footprint().outputs().stream()
-                        .filter(it -> !it.partitioned())
-                        .map(Footprint.Output::uri)
-                        .toList());
-    }
-
     private static void shareBookmarks(List<Job> pipeline) {
-        Instant first =
-                pipeline.stream().map(Job::firstRead).min(Comparator.naturalOrder()).orElseThrow();
-        Instant reread = pipeline.stream().map(Job::restarted).reduce(first, RunGroup::later);
-        for (Job job : pipeline) {
-            job.partitions = pipeline;
-            job.pipelineReread = reread;
-        }
+        BookmarkUse use = BookmarkUse.of(pipeline);
+        pipeline.forEach(it -> it.shared = use);
     }
 
     private static void markOvertaken(List<Job> pipeline) {

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Collects what the states of datasets depend on: the Barn, the history, DAGs and local files. */
@@ -42,7 +43,12 @@ public final class StateReader {
     }
 
     /** Evaluates all herds with the platform's rights, because one herd can feed another. */
-    public synchronized StateSnapshot read() {
+    public StateSnapshot read() {
+        return read(Map.of());
+    }
+
+    /** Evaluates all herds as if further acceptances had been stored. */
+    public synchronized StateSnapshot read(Map<Acceptances, Instant> assumed) {
         ServiceContext context =
                 new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
         context.requireFiles("history/", "dags/");
@@ -57,6 +63,13 @@ public final class StateReader {
                         ? List.of()
                         : context.need(QuarantineService.class).openRows(context.caller());
         rejected.forEach(jobs::addRejected);
+        for (Job job : jobs.all()) {
+            if (job.footprint().hasBookmark()) {
+                Acceptances entry = Acceptances.of(job);
+                job.accepted.addAll(entry.times(image));
+                Optional.ofNullable(assumed.get(entry)).ifPresent(job.accepted::add);
+            }
+        }
         if (!jobs.all().isEmpty()) {
             addActivity(context, image, jobs);
         }

@@ -9,32 +9,31 @@ import io.runink.service.history.RunGroup.Period;
 import io.runink.service.history.WriteEffect;
 import io.runink.service.refresh.DatasetState;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.BinaryOperator;
 
 /** The only definition of the states of datasets. Has no side effects. */
 final class StateRules {
     /** The end of a period in which rows are still missing. */
     static final Instant OPEN = Instant.MAX;
 
+    static final String WITHDRAWN = "a correction of its rows was withdrawn";
+
     private final JobGraph graph;
     private final BiPredicate<Footprint.Input, EndedRun> filesChanged;
     private final Map<Job, JobState> states = new LinkedHashMap<>();
 
-    /** The periods in which a job's outputs lacked rows that have since been repaired upstream. */
-    private final Map<Job, Set<Period>> gaps = new HashMap<>();
+    private final Gaps gaps;
 
     private StateRules(JobGraph graph, BiPredicate<Footprint.Input, EndedRun> filesChanged) {
         this.graph = graph;
+        this.gaps = new Gaps(graph);
         this.filesChanged = filesChanged;
     }
 
@@ -47,7 +46,7 @@ final class StateRules {
             JobGraph graph, BiPredicate<Footprint.Input, EndedRun> filesChanged) {
         StateRules rules = new StateRules(graph, filesChanged);
         for (Job job : graph.ordered()) {
-            rules.gaps.put(job, rules.gapsOf(job));
+
             if (!job.retired) {
                 rules.states.put(job, rules.state(job));
             }
@@ -56,23 +55,62 @@ final class StateRules {
     }
 
     private JobState state(Job job) {
-        return failure(job)
-                .or(() -> neverBuilt(job))
-                .map(it -> heldLast(job).map(run -> held(Cause.NEVER_BUILT, run)).orElse(it))
-                .or(() -> withdrawn(job))
-                .or(() -> repaired(job))
-                .or(() -> changedInput(job))
-                .or(() -> redefined(job))
-                .or(() -> deleted(job))
-                .or(() -> inherited(job).filter(JobState::pending))
-                .or(() -> rowsMissing(job))
-                .or(() ->
-                        graph.edges(job).stream()
-                                .flatMap(it ->
-                                        LateRows.uncorrectable(job, it, () -> gaps(it)).stream())
-                                .findFirst())
-                .or(() -> inherited(job))
-                .orElse(JobState.CURRENT);
+        List<MissedRows> open =
+                gaps.missed(job).stream()
+                        .filter(MissedRows::open)
+                        .sorted(
+                                Comparator.comparing((MissedRows it) -> it.period().until())
+                                        .reversed())
+                        .toList();
+        JobState state =
+                failure(job)
+                        .or(() -> neverBuilt(job))
+                        .map(it ->
+                                heldLast(job).map(run -> held(Cause.NEVER_BUILT, run)).orElse(it))
+                        .or(() -> correctable(job, open))
+                        .or(() -> withdrawn(job))
+                        .or(() -> repaired(job))
+                        .or(() -> changedInput(job))
+                        .or(() -> redefined(job))
+                        .or(() -> deleted(job))
+                        .or(() -> inherited(job).filter(JobState::pending))
+                        .or(() -> uncorrectable(open))
+                        .or(() -> rowsMissing(job))
+                        .or(() -> inherited(job))
+                        .or(() -> accepted(job))
+                        .orElse(JobState.CURRENT);
+        return new JobState(state.cause(), state.reason(), open);
+    }
+
+    /** A reread must not hide the changes that it cannot apply. */
+    private static Optional<JobState> correctable(Job job, List<MissedRows> open) {
+        return open.isEmpty() || !open.stream().allMatch(MissedRows::correctable)
+                ? Optional.empty()
+                : because(
+                        job.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK,
+                        open.getFirst().reason());
+    }
+
+    private static Optional<JobState> uncorrectable(List<MissedRows> open) {
+        return open.stream()
+                .filter(it -> !it.correctable())
+                .findFirst()
+                .map(it ->
+                        new JobState(
+                                Cause.UNCORRECTABLE,
+                                it.reason() + ", which a refresh cannot correct"));
+    }
+
+    private Optional<JobState> accepted(Job job) {
+        return gaps.missed(job).stream()
+                .filter(it -> it.wasAccepted() && it.reread().equals(OPEN))
+                .map(MissedRows::accepted)
+                .max(Comparator.naturalOrder())
+                .map(it ->
+                        new JobState(
+                                Cause.NONE,
+                                "a user accepted its earlier rows at "
+                                        + it.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private static Optional<JobState> because(Cause cause, String reason) {
@@ -124,60 +162,36 @@ final class StateRules {
     }
 
     private static Optional<JobState> withdrawn(Job job) {
-        boolean bookmarked =
-                job.footprint().inputs().stream().anyMatch(Footprint.Input::incremental);
-        Instant read = bookmarked ? job.restarted() : job.read();
-        return read.isBefore(job.withdrawn)
-                ? because(
-                        bookmarked ? Cause.REPAIR_BEHIND_BOOKMARK : Cause.REPAIR,
-                        "a correction of its rows was withdrawn")
+        return !job.footprint().hasBookmark() && job.read().isBefore(job.withdrawn)
+                ? because(Cause.REPAIR, WITHDRAWN)
                 : Optional.empty();
     }
 
     private Optional<JobState> repaired(Job job) {
         Instant read = job.read();
-        Instant reread = job.reread();
-        Optional<JobState> found = Optional.empty();
-        for (JobGraph.Edge edge : graph.edges(job)) {
-            Footprint.Input input = edge.input();
-            for (Period gap : gaps(edge)) {
-                if (gap.until().equals(OPEN) || input == null) {
-                    continue;
-                }
-                if (input.needsRereadAfterRepair()
-                        && reread.isBefore(gap.until())
-                        && !read.isBefore(gap.from())) {
-                    return because(
-                            Cause.REPAIR_BEHIND_BOOKMARK,
-                            edge.subject()
-                                    + (input.byWatermark()
-                                            ? " has repaired rows that its bookmark may have passed"
-                                            : " may have repairs that affect earlier rows"));
-                }
-                boolean missed = edge.frozen() ? gap.contains(read) : read.isBefore(gap.until());
-                // A later partition may have loaded the rows of the writer.
-                if (missed
-                        && (edge.changed().isAfter(read)
-                                || edge.writer().reloaded.containsKey(gap))) {
-                    found =
-                            because(
-                                    Cause.REPAIR,
-                                    edge.subject() + " was repaired after it was read");
-                }
-            }
-            if (LateRows.missed(job, edge) && LateRows.correctable(job, edge)) {
-                return because(
-                        Cause.REPAIR_BEHIND_BOOKMARK,
-                        edge.subject() + " has late rows that its bookmark may have passed");
-            }
-        }
-        return found;
+        return graph.edges(job).stream()
+                .filter(it -> it.input() != null && !job.leavesToLatest(it.input()))
+                .filter(edge ->
+                        gaps.of(edge).stream().anyMatch(it -> repairedAfter(read, edge, it)))
+                .findFirst()
+                .map(it ->
+                        new JobState(
+                                Cause.REPAIR, it.subject() + " was repaired after it was read"));
+    }
+
+    private boolean repairedAfter(Instant read, JobGraph.Edge edge, Period gap) {
+        return !gap.until().equals(OPEN)
+                && (edge.frozen() ? gap.contains(read) : read.isBefore(gap.until()))
+                && (edge.changed().isAfter(read) || gaps.endedElsewhere(edge, gap));
     }
 
     private Optional<JobState> changedInput(Job job) {
         Instant read = job.read();
         return graph.edges(job).stream()
-                .filter(it -> !it.frozen() && it.changed().isAfter(read))
+                .filter(it ->
+                        (!it.frozen() && it.changed().isAfter(read))
+                                || arrivedAfter(read, arrival(job, it)))
+                .filter(it -> !job.leavesToLatest(it.input()))
                 .map(it -> it.subject() + (it.input() == null ? " has run again" : " has changed"))
                 .findFirst()
                 .or(() ->
@@ -193,6 +207,26 @@ final class StateRules {
                                                                 + "' have changed")
                                                 .findFirst()))
                 .map(it -> new JobState(Cause.INPUT, it));
+    }
+
+    private static boolean arrivedAfter(Instant read, Instant arrival) {
+        return arrival.isAfter(read) && !arrival.equals(OPEN);
+    }
+
+    /** Returns when the rows of a past partition's own period last reached one of its inputs. */
+    private Instant arrival(Job job, JobGraph.Edge edge) {
+        Footprint.Input input = edge.input();
+        return job.past
+                        && input != null
+                        && job.footprint().selectsPeriod(input)
+                        && !job.leavesToLatest(input)
+                ? new Arrivals(
+                                graph,
+                                gaps,
+                                it -> states.getOrDefault(it, JobState.CURRENT).pending(),
+                                job.footprint())
+                        .of(edge)
+                : RunGroup.NEVER;
     }
 
     private Optional<JobState> redefined(Job job) {
@@ -264,10 +298,14 @@ final class StateRules {
     private Optional<JobState> inherited(Job job) {
         List<JobState> found = new ArrayList<>();
         for (JobGraph.Edge edge : graph.edges(job)) {
-            JobState other = states.getOrDefault(edge.writer(), JobState.CURRENT);
+            JobState latest = states.getOrDefault(edge.writer().representative(), JobState.CURRENT);
+            boolean awaited = latest.cause() != Cause.NONE && arrival(job, edge).equals(OPEN);
+            JobState other =
+                    awaited ? latest : states.getOrDefault(edge.writer(), JobState.CURRENT);
             if (other.cause() != Cause.NONE
-                    && (!edge.frozen()
-                            || gaps(edge).stream().anyMatch(it -> it.contains(job.read())))) {
+                    && (awaited
+                            || !edge.frozen()
+                            || gaps.of(edge).stream().anyMatch(it -> it.contains(job.read())))) {
                 Cause cause =
                         other.state() != DatasetState.INCOMPLETE
                                 ? Cause.UPSTREAM
@@ -281,97 +319,5 @@ final class StateRules {
             }
         }
         return found.stream().max(Comparator.comparing(JobState::cause));
-    }
-
-    private Set<Period> gaps(JobGraph.Edge edge) {
-        Job writer = edge.writer();
-        Set<Period> all = new HashSet<>(gaps.getOrDefault(writer, Set.of()));
-        Footprint.Input input = edge.input();
-        // A row that was ahead of the writer's bookmark is also ahead of the reader's.
-        if (input != null
-                && writer.footprint().inputs().stream().allMatch(input::sharesWatermark)) {
-            writer.reloaded.forEach((period, reload) -> {
-                if (!reload.rewound()) {
-                    all.remove(period);
-                }
-            });
-        }
-        return all;
-    }
-
-    /** A gap in an input lasts in the outputs until a run has read the repaired input. */
-    private Set<Period> gapsOf(Job job) {
-        Set<Period> all = repairedAtSource(job);
-        all.addAll(job.reloaded.keySet());
-        job.versions.stream()
-                .map(Job.Version::runs)
-                .filter(it -> it.definition().replay())
-                .forEach(it -> all.addAll(it.periods()));
-        for (JobGraph.Edge edge : graph.edges(job)) {
-            for (Period gap : edge.input() == null ? Set.<Period>of() : gaps(edge)) {
-                Footprint.Input input = edge.input();
-                Instant reread =
-                        input != null && input.needsRereadAfterRepair()
-                                ? job.restarted()
-                                : RunGroup.NEVER;
-                all.add(
-                        new Period(
-                                gap.from(),
-                                firstBuildAfter(job, RunGroup.later(reread, gap.until()))));
-            }
-        }
-        return all;
-    }
-
-    /** A run that reads rejected rows again and rejects fewer may have loaded some of them. */
-    private static Set<Period> repairedAtSource(Job job) {
-        Map<Instant, Long> counts = new HashMap<>();
-        job.rejecting.keySet().forEach(it -> counts.put(it.until(), it.rejected()));
-        Map<Instant, Instant> starts = new HashMap<>();
-        job.rejecting.forEach((run, superseded) -> {
-            if (superseded) {
-                job.regular()
-                        .filter(it -> !forgotten(it, run.until()))
-                        .flatMap(it -> it.periods().stream())
-                        .map(Period::until)
-                        .filter(it ->
-                                it.isAfter(run.until())
-                                        && counts.getOrDefault(it, 0L) < run.rejected())
-                        .min(Comparator.naturalOrder())
-                        .ifPresent(it ->
-                                starts.merge(
-                                        it,
-                                        run.from(),
-                                        BinaryOperator.minBy(Comparator.naturalOrder())));
-            }
-        });
-        Set<Period> found = new HashSet<>();
-        starts.forEach((until, from) -> found.add(new Period(from, until)));
-        return found;
-    }
-
-    /** Returns whether the first run after a time may no longer be among the retained ones. */
-    static boolean forgotten(RunGroup runs, Instant time) {
-        return runs.periods().size() == RunGroup.PERIODS_MAX
-                && runs.periods().getFirst().from().isAfter(time);
-    }
-
-    private static Instant firstBuildAfter(Job job, Instant time) {
-        Instant first = OPEN;
-        for (RunGroup runs : job.regular().toList()) {
-            List<Period> builds = runs.periods();
-            // If that run is no longer among the retained ones, it is assumed to have been prompt.
-
-            Instant end =
-                    forgotten(runs, time)
-                            ? time
-                            : builds.stream()
-                                    .filter(it -> !it.from().isBefore(time))
-                                    .map(Period::until)
-                                    .findFirst()
-                                    .orElse(OPEN);
-            first = end.isBefore(first) ? end : first;
-        }
-        return first;
     }
 }

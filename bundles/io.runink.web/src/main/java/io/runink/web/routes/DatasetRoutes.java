@@ -48,7 +48,7 @@ final class DatasetRoutes {
                                     RefreshService.RefreshRequest.class,
                                     RefreshService.RefreshResult.class),
                     REFRESH.post("refresh", "startRefresh", "Refresh outdated datasets")
-                            .accepts("herd", "dataset", "deployment", "repeat")
+                            .accepts("herd", "dataset", "deployment", "repeat", "accept")
                             .calls(
                                     RUN_START,
                                     RefreshService::submit,

@@ -1,0 +1,88 @@
+package io.runink.operations.state;
+
+import io.runink.service.history.RunGroup.Period;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which changes of one input a reader's bookmark may have passed. Has no side effects. */
+record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
+
+    /** Returns the rows that the reader has missed because of a gap that has ended, if any. */
+    Optional<MissedRows> repaired(Period gap) {
+        if (gap.until().equals(StateRules.OPEN)
+                || !(input.byWatermark() || input.reference() != Footprint.Reference.NONE)) {
+            return Optional.empty();
+        }
+        BookmarkUse use = use();
+        boolean passed;
+        if (edge.frozen() && reader.leavesToLatest(input)) {
+            passed = reader.ranDuring(gap);
+        } else if (input.needsRereadAfterRepair()) {
+            // A correction can also move a row behind a bookmark that is older than the gap.
+            passed = use.first().isBefore(gap.until()) && !use.last().isBefore(gap.from());
+        } else {
+            passed = use.ranDuring(gap);
+        }
+        String reason =
+                input.byWatermark()
+                        ? " has repaired rows that its bookmark may have passed"
+                        : " may have repairs that affect earlier rows";
+        return passed ? Optional.of(missed(gap, reason)) : Optional.empty();
+    }
+
+    /** Returns the rows that it has missed because they arrived after newer ones, if any. */
+    Optional<MissedRows> late(Period period) {
+        boolean passed =
+                input.byWatermark()
+                        && !period.until().equals(StateRules.OPEN)
+                        && concerns(edge.writer())
+                        && use().ranDuring(period)
+                        && edge.writer().footprint().suppliesWatermark(input);
+        return passed
+                ? Optional.of(missed(period, " has late rows that its bookmark may have passed"))
+                : Optional.empty();
+    }
+
+    /** Returns the change of the own reference data of a superseded partition, if any. */
+    Optional<MissedRows> changed() {
+        return input.partitioned()
+                        && reader.leavesToLatest(input)
+                        && edge.changed().isAfter(reader.read())
+                ? Optional.of(
+                        missed(
+                                new Period(reader.read(), edge.changed()),
+                                " has changed since its rows were built"))
+                : Optional.empty();
+    }
+
+    /** A partition that has its own bookmark reads only the rows of its own period. */
+    private boolean concerns(Job writer) {
+        if (reader.built().isEmpty() || edge.frozen()) {
+            return false;
+        }
+        return !input.ownBookmark()
+                || input.partitioned()
+                || writer.definition().partition().isEmpty()
+                || reader.footprint().overlaps(writer.footprint());
+    }
+
+    private BookmarkUse use() {
+        return reader.shared != null && input.followsSharedBookmark() && !input.partitioned()
+                ? reader.shared
+                : BookmarkUse.of(List.of(reader));
+    }
+
+    private MissedRows missed(Period period, String reason) {
+        // Otherwise, a reread would write the rows of all partitions to one of them.
+        boolean separable =
+                reader.shared == null
+                        || !input.followsSharedBookmark()
+                        || reader.footprint().upsertsSharedOutputs();
+        return new MissedRows(
+                period,
+                edge.subject() + reason,
+                input.needsRereadAfterRepair() && separable,
+                use().rereadAfter(period.until()),
+                reader.acceptedAfter(period.until()));
+    }
+}

@@ -1,0 +1,180 @@
+package io.runink.operations.state;
+
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/** Follows repairs downstream. A gap is a period in which a job's outputs lacked repaired rows. */
+final class Gaps {
+
+    private final Map<Job, Set<Period>> gaps = new HashMap<>();
+
+    /** The gaps that ended without a write of the job: through another partition, or a user. */
+    private final Map<Job, Set<Period>> endedElsewhere = new HashMap<>();
+
+    private final Map<Job, List<MissedRows>> missed = new HashMap<>();
+
+    /** The periods in which a job's outputs lacked rows that an upstream job wrote out of order. */
+    private final Map<Job, Set<Period>> late = new HashMap<>();
+
+    Gaps(JobGraph graph) {
+        graph.ordered().forEach(it -> add(it, graph.edges(it)));
+    }
+
+    /** Returns the gaps of an input. */
+    Set<Period> of(JobGraph.Edge edge) {
+        Job writer = edge.writer();
+        Set<Period> all = new HashSet<>(gaps.getOrDefault(writer, Set.of()));
+        Footprint.Input input = edge.input();
+        // A row that was ahead of the writer's bookmark is also ahead of the reader's.
+        if (input != null
+                && writer.footprint().inputs().stream().allMatch(input::sharesWatermark)) {
+            writer.reloaded.forEach((period, reload) -> {
+                if (!reload.rewound()) {
+                    all.remove(period);
+                }
+            });
+        }
+        return all;
+    }
+
+    /** Returns the changes that a job's bookmarks have passed, including those corrected since. */
+    List<MissedRows> missed(Job job) {
+        return missed.getOrDefault(job, List.of());
+    }
+
+    /** Returns whether the end of a gap may have changed an input without a run of its writer. */
+    boolean endedElsewhere(JobGraph.Edge edge, Period gap) {
+        return endedElsewhere.getOrDefault(edge.writer(), Set.of()).contains(gap);
+    }
+
+    private void add(Job job, List<JobGraph.Edge> edges) {
+        entry(gaps, job).addAll(repairedAtSource(job));
+        job.versions.stream()
+                .map(Job.Version::runs)
+                .filter(it -> it.definition().replay())
+                .forEach(it -> entry(gaps, job).addAll(it.periods()));
+        entry(endedElsewhere, job).addAll(job.reloaded.keySet());
+        withdrawn(job).forEach(it -> addMissed(job, it, it.gap()));
+        for (JobGraph.Edge edge : edges) {
+            Footprint.Input input = edge.input();
+            if (input != null) {
+                BookmarkRules rules = new BookmarkRules(job, edge, input);
+                of(edge).forEach(it -> followRepair(rules, it));
+                late(edge).forEach(it -> followLate(rules, it));
+                rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
+            }
+        }
+        entry(gaps, job).addAll(entry(endedElsewhere, job));
+    }
+
+    /** A gap in an input lasts in the outputs until a run has read the repaired rows. */
+    private void followRepair(BookmarkRules rules, Period gap) {
+        Job job = rules.reader();
+        MissedRows rows = rules.repaired(gap).orElse(null);
+        if (rows != null) {
+            addMissed(job, rows, rows.gap());
+            entry(gaps, job).add(rows.gap());
+        } else if (!job.leavesToLatest(rules.input()) || job.ranDuring(gap)) {
+            entry(gaps, job).add(new Period(gap.from(), job.firstBuildAfter(gap.until())));
+        }
+    }
+
+    /** Late rows are not repairs, so they do not concern partitions that use them as reference. */
+    private void followLate(BookmarkRules rules, Period period) {
+        Job job = rules.reader();
+        MissedRows rows = rules.late(period).orElse(null);
+        if (rows != null) {
+            addMissed(job, rows, new Period(rows.gap().until(), rows.gap().until()));
+            entry(late, job).add(rows.gap());
+        } else if (!job.footprint().hasBookmark()
+                && !job.footprint().selectsPeriod(rules.input())
+                && job.ranDuring(period)) {
+            entry(late, job).add(new Period(period.from(), job.firstBuildAfter(period.until())));
+        }
+    }
+
+    /** Rows are late if a past partition wrote them, or a run that ignored its bookmarks. */
+    private Set<Period> late(JobGraph.Edge edge) {
+        Job writer = edge.writer();
+        Set<Period> all = new HashSet<>(entry(late, writer));
+        Instant restarted = writer.restarted();
+        if (edge.changed().isAfter(restarted) && restarted.isAfter(RunGroup.NEVER)) {
+            Instant first = writer.bookmarkUse().first();
+            if (first.isBefore(restarted)) {
+                all.add(new Period(first, writer.firstBuildAfter(restarted)));
+            }
+        }
+        if (writer.overtaken.isBefore(edge.changed())) {
+            all.add(new Period(writer.overtaken, edge.changed()));
+        }
+        return all;
+    }
+
+    private void addMissed(Job job, MissedRows rows, Period gap) {
+        missed.computeIfAbsent(job, _ -> new ArrayList<>()).add(rows);
+        if (rows.wasAccepted() || job.superseded()) {
+            entry(endedElsewhere, job).add(gap);
+        }
+    }
+
+    private static Set<Period> entry(Map<Job, Set<Period>> periods, Job job) {
+        return periods.computeIfAbsent(job, _ -> new HashSet<>());
+    }
+
+    private static List<MissedRows> withdrawn(Job job) {
+        // The latest partition rereads for all that share its bookmark.
+        Instant at =
+                job.shared == null || job.superseded()
+                        ? job.withdrawn
+                        : job.shared.jobs().stream()
+                                .map(it -> it.withdrawn)
+                                .reduce(RunGroup.NEVER, RunGroup::later);
+        if (at.equals(RunGroup.NEVER) || !job.footprint().hasBookmark()) {
+            return List.of();
+        }
+        BookmarkUse use = job.bookmarkUse();
+        return List.of(
+                new MissedRows(
+                        new Period(at, at),
+                        StateRules.WITHDRAWN,
+                        job.shared == null || job.footprint().upsertsSharedOutputs(),
+                        use.rereadAfter(at),
+                        job.acceptedAfter(at)));
+    }
+
+    /** A run that reads rejected rows again and rejects fewer may have loaded some of them. */
+    private static Set<Period> repairedAtSource(Job job) {
+        Map<Instant, Long> counts = new HashMap<>();
+        job.rejecting.keySet().forEach(it -> counts.put(it.until(), it.rejected()));
+        Map<Instant, Instant> starts = new HashMap<>();
+        job.rejecting.forEach((run, superseded) -> {
+            if (superseded) {
+                job.regular()
+                        .filter(it -> !Job.forgotten(it, run.until()))
+                        .flatMap(it -> it.periods().stream())
+                        .map(Period::until)
+                        .filter(it ->
+                                it.isAfter(run.until())
+                                        && counts.getOrDefault(it, 0L) < run.rejected())
+                        .min(Comparator.naturalOrder())
+                        .ifPresent(it ->
+                                starts.merge(
+                                        it,
+                                        run.from(),
+                                        BinaryOperator.minBy(Comparator.naturalOrder())));
+            }
+        });
+        Set<Period> found = new HashSet<>();
+        starts.forEach((until, from) -> found.add(new Period(from, until)));
+        return found;
+    }
+}

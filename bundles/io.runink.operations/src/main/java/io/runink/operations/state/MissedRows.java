@@ -1,0 +1,29 @@
+package io.runink.operations.state;
+
+import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
+
+/**
+ * A change that affects rows behind a job's bookmark, so that its regular runs do not apply it.
+ *
+ * @param period when the rows were missing from the input
+ * @param correctable whether a refresh can apply it by reading all rows again
+ * @param reread when such a run ended; {@link StateRules#OPEN} if there was none
+ * @param accepted when a user accepted the outputs instead; {@link StateRules#OPEN} if none has
+ */
+public record MissedRows(
+        Period period, String reason, boolean correctable, Instant reread, Instant accepted) {
+
+    /** Returns the period in which the rows were missing from the job's outputs. */
+    Period gap() {
+        return new Period(period.from(), wasAccepted() ? accepted : reread);
+    }
+
+    boolean wasAccepted() {
+        return accepted.isBefore(reread);
+    }
+
+    boolean open() {
+        return gap().until().equals(StateRules.OPEN);
+    }
+}

@@ -1,0 +1,181 @@
+package io.runink.operations.state;
+
+import io.runink.api.dag.Node;
+import io.runink.api.run.Bindings;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunDefinition;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
+import io.runink.service.history.WriteEffect;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A pipeline whose rows are numbers in memory, and whose runs are recorded like real ones. */
+final class SimulatedPipeline {
+
+    /** The rows of day 3 are numbered from 300. */
+    static final int ROWS_PER_DAY = 100;
+
+    /** Which rows of its source a run reads. */
+    enum Reads {
+        ALL,
+        NEW,
+        DAY
+    }
+
+    /** A pipeline that joins loses the rows whose last digit is not in the reference data. */
+    record Shape(Reads reads, WriteEffect writes, boolean daily, boolean joins) {}
+
+    final String name;
+    final Shape shape;
+    private final @Nullable SimulatedPipeline source;
+    final List<Integer> rows = new ArrayList<>();
+    final List<Instant> accepted = new ArrayList<>();
+    final Map<RunDefinition, RunGroup> runs = new LinkedHashMap<>();
+    private final SimulatedPipeline reference;
+    private final Supplier<Instant> clock;
+    private int bookmark;
+
+    SimulatedPipeline(
+            String name,
+            Shape shape,
+            @Nullable SimulatedPipeline source,
+            SimulatedPipeline reference,
+            Supplier<Instant> clock) {
+        this.name = name;
+        this.shape = shape;
+        this.source = source;
+        this.reference = reference;
+        this.clock = clock;
+    }
+
+    void run(int day, boolean again) {
+        List<Integer> read =
+                Objects.requireNonNull(source).rows.stream()
+                        .filter(it ->
+                                switch (shape.reads()) {
+                                    case ALL -> true;
+                                    case NEW -> again || it > bookmark;
+                                    case DAY -> it / ROWS_PER_DAY == day;
+                                })
+                        .toList();
+        bookmark = read.stream().reduce(bookmark, Math::max);
+        if (shape.writes().replaces()) {
+            rows.removeIf(it -> shape.reads() == Reads.ALL || it / ROWS_PER_DAY == day);
+        }
+        write(day, joined(read), again, null);
+    }
+
+    /** Corrects the rows behind the bookmark, as a user does before accepting them. */
+    void correctAndAccept() {
+        rows.clear();
+        rows.addAll(
+                joined(
+                        Objects.requireNonNull(source).rows.stream()
+                                .filter(it -> it <= bookmark)
+                                .toList()));
+        accepted.add(clock.get());
+    }
+
+    /** Returns the rows of a rebuild from the loaded data. */
+    List<Integer> rebuilt() {
+        return source == null ? rows : joined(source.rebuilt());
+    }
+
+    private List<Integer> joined(List<Integer> read) {
+        return read.stream()
+                .filter(it -> !shape.joins() || reference.rows.contains(it % 10))
+                .toList();
+    }
+
+    /** Records a run, which is a replay if it has a time of rejection, and returns its start. */
+    Instant write(int day, List<Integer> written, boolean again, @Nullable Instant rejected) {
+        if (shape.writes() == WriteEffect.UPSERT) {
+            rows.removeAll(written);
+        }
+        rows.addAll(written);
+        Instant from = clock.get();
+        Instant until = clock.get();
+        Bindings bindings =
+                new Bindings(
+                        shape.daily() ? "2026-03-0" + day : "",
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>());
+        RunDefinition definition =
+                new RunDefinition("shop", name, "", name, "/", bindings, rejected != null);
+        RunGroup old = runs.getOrDefault(definition, RunGroup.empty(definition));
+        List<Period> periods = new ArrayList<>(old.periods());
+        periods.add(new Period(rejected == null ? from : rejected, until));
+        runs.put(
+                definition,
+                new RunGroup(
+                        definition,
+                        new EndedRun(from.toString(), from, until, "", Map.of(), Map.of(), 0),
+                        null,
+                        written.isEmpty() ? old.changed() : Map.of("sink", until),
+                        RunGroup.NEVER,
+                        old.completed() == null ? from : old.first(),
+                        again ? from : old.reread(),
+                        periods.subList(
+                                Math.max(0, periods.size() - RunGroup.PERIODS_MAX), periods.size()),
+                        false));
+        return from;
+    }
+
+    Footprint footprint(String partition) {
+        boolean incremental = shape.reads() == Reads.NEW;
+        List<Footprint.Input> inputs = new ArrayList<>();
+        if (source != null) {
+            inputs.add(
+                    source.asInput(
+                            incremental, shape.reads() == Reads.DAY, Footprint.Reference.NONE));
+        }
+        if (shape.joins()) {
+            Footprint.Reference kind =
+                    shape.writes() == WriteEffect.UPSERT
+                            ? Footprint.Reference.CORRECTABLE
+                            : Footprint.Reference.UNCORRECTABLE;
+            inputs.add(
+                    reference.asInput(false, false, incremental ? kind : Footprint.Reference.NONE));
+        }
+        return new Footprint(
+                inputs,
+                List.of(new Footprint.Output("sink", uri(), false, shape.writes(), List.of())),
+                null,
+                false,
+                false,
+                false,
+                partition.isEmpty() ? "" : partition + "T00",
+                partition.isEmpty() ? "" : partition + "T23");
+    }
+
+    private Footprint.Input asInput(boolean incremental, boolean byDay, Footprint.Reference kind) {
+        SortedMap<String, List<String>> options =
+                new TreeMap<>(incremental ? Map.of("since", List.of("id")) : Map.of());
+        return new Footprint.Input(
+                new Node.Source(name, uri(), "Item", true, options),
+                uri(),
+                false,
+                incremental,
+                byDay,
+                kind);
+    }
+
+    private String uri() {
+        return "postgres://localhost/shop/" + name;
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + shape;
+    }
+}
