@@ -32,8 +32,12 @@ public record EndedRun(
     public static final Comparator<EndedRun> BY_END =
             Comparator.comparing(EndedRun::until).thenComparing(EndedRun::run);
 
-    /** The data of a source. An external system has no files, and an empty digest. */
-    public record Read(String uri, long files, String sha256) {}
+    /**
+     * The data of a source. An external system has no files, and an empty digest.
+     *
+     * @param bytes the total size of the files; -1 if the report does not list them all
+     */
+    public record Read(String uri, long files, long bytes, String sha256) {}
 
     /** Summarizes a run. The span of a run of an earlier version is estimated from its duration. */
     public static EndedRun of(RunRecord run, RunReport report) {
@@ -43,7 +47,11 @@ public record EndedRun(
                 .forEach(it ->
                         inputs.put(
                                 it.name(),
-                                new Read(it.uri(), it.files().size() + it.more(), it.sha256())));
+                                new Read(
+                                        it.uri(),
+                                        it.files().size() + it.more(),
+                                        bytes(it),
+                                        it.sha256())));
         Map<String, String> outputs = new HashMap<>();
         report.outputs().forEach(it -> outputs.put(it.name(), it.uri()));
         String error =
@@ -59,5 +67,11 @@ public record EndedRun(
                 Map.copyOf(inputs),
                 Map.copyOf(outputs),
                 report.rows().quarantined());
+    }
+
+    private static long bytes(RunReport.Input input) {
+        return input.more() > 0
+                ? -1
+                : input.files().stream().mapToLong(RunReport.InputFile::bytes).sum();
     }
 }

@@ -13,26 +13,24 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ended runs of one definition, in constant space. Adding a run twice has no further effect,
- * and the order does not matter. A time is {@link #NEVER} if the event has not occurred.
+ * The ended runs of one definition. Adding a run twice has no further effect, and the order does
+ * not matter. A time is {@link #NEVER} if the event has not occurred.
  *
  * @param completed the last run that completed
  * @param failed the last run that failed, or was canceled after it may have changed something
  * @param changed when a run last changed rows, by sink
  * @param partial when a run that did not complete may last have changed something
  * @param first when the first completed run began to read
- * @param reread when a completed run last began to read all rows of its incremental sources
- * @param periods the spans of the latest completed runs, oldest first. For a replay, a period
- *     begins when its rows were rejected
+ * @param rereads the spans of the completed runs that read all rows of their incremental sources
+ * @param periods the spans of all completed runs. For a replay, a period begins when its rows were
+ *     rejected
  * @param scheduled whether a schedule has started any of the runs
  */
 public record RunGroup(
@@ -42,15 +40,12 @@ public record RunGroup(
         Map<String, Instant> changed,
         Instant partial,
         Instant first,
-        Instant reread,
-        List<Period> periods,
+        Timeline rereads,
+        Timeline periods,
         boolean scheduled) {
 
     /** Earlier than any run. */
     public static final Instant NEVER = Instant.EPOCH;
-
-    /** The number of periods to retain: a month of daily runs or repairs. */
-    public static final int PERIODS_MAX = 32;
 
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -65,7 +60,15 @@ public record RunGroup(
     /** Returns a group without runs. */
     public static RunGroup empty(RunDefinition definition) {
         return new RunGroup(
-                definition, null, null, Map.of(), NEVER, NEVER, NEVER, List.of(), false);
+                definition,
+                null,
+                null,
+                Map.of(),
+                NEVER,
+                NEVER,
+                Timeline.EMPTY,
+                Timeline.EMPTY,
+                false);
     }
 
     /** Returns the last completed and the last failed run, as far as they exist. */
@@ -93,7 +96,7 @@ public record RunGroup(
                             changed,
                             effects ? later(partial, ended.until()) : partial,
                             first,
-                            reread,
+                            rereads,
                             periods,
                             bySchedule)
                     : this;
@@ -120,18 +123,9 @@ public record RunGroup(
                 Map.copyOf(sinks),
                 partial,
                 completed == null || ended.from().isBefore(first) ? ended.from() : first,
-                restart ? later(reread, ended.from()) : reread,
-                withPeriod(period),
+                restart ? rereads.with(period) : rereads,
+                periods.with(period),
                 bySchedule);
-    }
-
-    private List<Period> withPeriod(Period period) {
-        List<Period> all =
-                Stream.concat(periods.stream(), Stream.of(period))
-                        .distinct()
-                        .sorted(Comparator.comparing(Period::until))
-                        .toList();
-        return List.copyOf(all.subList(Math.max(0, all.size() - PERIODS_MAX), all.size()));
     }
 
     private static boolean changesRows(RunReport.Output output) {

@@ -20,10 +20,13 @@ import org.slf4j.LoggerFactory;
 /** Groups the ended runs of all herds by their definitions. Each run is parsed only once. */
 public final class RunGroups {
     private static final Logger LOG = LoggerFactory.getLogger(RunGroups.class);
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     /** Parsing this many records again costs about as much as saving the index. */
     private static final int UNSAVED_MAX = 500;
+
+    /** The index grows with the history, so it is saved less often when that is long. */
+    private static final int SAVED_PER_UNSAVED = 100;
 
     /** The content of the index file, which can be deleted at any time. */
     record Stored(int format, Map<String, Long> offsets, List<RunGroup> groups) {}
@@ -65,7 +68,10 @@ public final class RunGroups {
                 add(run);
             }
         }
-        if (unsaved >= UNSAVED_MAX) {
+        if (unsaved >= UNSAVED_MAX
+                && unsaved
+                        >= groups.values().stream().mapToInt(it -> it.periods().size()).sum()
+                                / SAVED_PER_UNSAVED) {
             save();
         }
         return groups.values().stream().filter(it -> it.runs().findAny().isPresent()).toList();

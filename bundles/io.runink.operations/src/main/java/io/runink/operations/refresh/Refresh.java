@@ -1,7 +1,7 @@
 package io.runink.operations.refresh;
 
+import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
-import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.WorkflowStep;
@@ -18,7 +18,6 @@ import io.runink.service.refresh.RefreshService.RefreshRequest;
 import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService.RefreshStep;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +67,7 @@ public final class Refresh {
     private final Instant planned = Instant.now();
 
     private final Set<List<String>> accepted = new HashSet<>();
-    private final List<BarnCommand> acceptances = new ArrayList<>();
+    private final Map<Acceptances, Instant> acceptances = new HashMap<>();
 
     /** Plans a refresh. */
     public Refresh(ServiceContext context, StateReader reader, RefreshRequest request) {
@@ -111,18 +110,21 @@ public final class Refresh {
     }
 
     private void assumeAccepted() {
-        Map<Acceptances, Instant> entries = new HashMap<>();
+
         for (Job job : new RefreshScope(context, snapshot).acceptedBy(request)) {
             accepted.add(job.key());
-            entries.put(Acceptances.of(job), planned);
+            acceptances.put(Acceptances.of(job), planned);
         }
-        snapshot = reader.read(entries);
-        entries.keySet().forEach(it -> acceptances.add(it.adding(planned, snapshot.image())));
+        snapshot = reader.read(acceptances);
     }
 
-    /** Stores the acceptances that the plan assumes. The Barn authorizes them. */
+    /** Stores the acceptances that the plan assumes, if the caller may store all of them. */
     public void accept() {
-        acceptances.forEach(context.barn()::submit);
+        acceptances.keySet().forEach(it -> context.require(Action.RUN_RELEASE, it.herd()));
+        synchronized (reader) {
+            acceptances.forEach((it, time) ->
+                    context.barn().submit(it.adding(time, context.need(Barn.class).image())));
+        }
     }
 
     private RefreshStep withoutRun(Job job) {

@@ -73,10 +73,15 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
                         "no selected scenario named '" + name + "' has missed rows to accept",
                         "use '--accept' only where 'runi refresh --dry-run' offers it");
             }
-            if (named.stream().map(it -> it.definition().herd()).distinct().count() > 1) {
+            if (named.stream()
+                            .map(it ->
+                                    List.of(it.definition().herd(), it.definition().deployment()))
+                            .distinct()
+                            .count()
+                    > 1) {
                 throw RefreshError.NOT_ACCEPTABLE.exception(
-                        "scenario '" + name + "' has missed rows in several herds",
-                        "select one with '--herd'");
+                        "scenario '" + name + "' has missed rows in several herds or deployments",
+                        "select one with '--herd', '--deployment' or its dataset");
             }
             accepted.addAll(named);
         }

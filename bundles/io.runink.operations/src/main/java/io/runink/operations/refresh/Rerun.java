@@ -163,7 +163,8 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
             cautions.add("it would write the rows of all partitions to this one");
         }
         if (job.superseded()
-                && (footprint.mixesPartitions()
+                && (footprint.stepUsesPartition()
+                        || footprint.mixesPartitions()
                         || footprint.inputs().stream().anyMatch(Footprint.Input::partitioned))) {
             cautions.add("it would read the new rows of later partitions");
         }

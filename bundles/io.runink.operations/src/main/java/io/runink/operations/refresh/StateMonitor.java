@@ -10,8 +10,10 @@ import io.runink.service.Services;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -42,8 +44,10 @@ public final class StateMonitor implements Runnable {
     private final Services services;
     private final StateReader reader;
 
-    /** When to raise each alert, by its key; the maximum once it is raised. */
+    /** When to raise alerts, by their kind and deployment. Further events do not postpone this. */
     private final Map<String, Instant> due = new HashMap<>();
+
+    private final Set<String> raised = new HashSet<>();
 
     public StateMonitor(Services services, StateReader reader) {
         this.services = services;
@@ -93,16 +97,23 @@ public final class StateMonitor implements Runnable {
         StateAlerts alerts = new StateAlerts(reader.read(), now);
         alerts.resolved().forEach(it -> barn.submit(new BarnCommand.RaiseNotice(it.resolve())));
         List<Notice> problems = alerts.problems();
-        due.keySet().retainAll(problems.stream().map(Notice::key).collect(Collectors.toSet()));
+        due.keySet()
+                .retainAll(
+                        problems.stream().map(StateMonitor::subject).collect(Collectors.toSet()));
+        raised.retainAll(problems.stream().map(Notice::key).collect(Collectors.toSet()));
         for (Notice alert : problems) {
             Instant at =
                     due.computeIfAbsent(
-                            alert.key(),
+                            subject(alert),
                             _ -> alert.kind() == Notice.Kind.OUTDATED ? now.plus(GRACE) : now);
-            if (!now.isBefore(at)) {
+            if (!now.isBefore(at) && !raised.contains(alert.key())) {
                 barn.submit(new BarnCommand.RaiseNotice(alert));
-                due.put(alert.key(), Instant.MAX);
+                raised.add(alert.key());
             }
         }
+    }
+
+    private static String subject(Notice alert) {
+        return alert.kind() + "/" + alert.herd() + "/" + alert.about();
     }
 }

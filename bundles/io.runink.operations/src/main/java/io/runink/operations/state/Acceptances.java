@@ -28,8 +28,20 @@ public record Acceptances(String herd, String name) {
 
     /** Returns the entry that all partitions of a job's pipeline share. */
     public static Acceptances of(Job job) {
-        RunDefinition it = job.definition();
-        String digest = Sha256.hex(Json.text(List.of(it.deployment(), job.consumer())));
+        return of(job.definition(), job.footprint());
+    }
+
+    /** Also returns the entries of its earlier definitions, so that a deployment loses none. */
+    static Stream<Acceptances> all(Job job) {
+        return Stream.concat(
+                        Stream.of(of(job)),
+                        job.versions.stream().map(it -> of(it.runs().definition(), it.footprint())))
+                .distinct();
+    }
+
+    private static Acceptances of(RunDefinition it, Footprint footprint) {
+        String digest =
+                Sha256.hex(Json.text(List.of(it.deployment(), Job.consumer(it, footprint))));
         return new Acceptances(
                 it.herd(),
                 "accepted:%s:%s"

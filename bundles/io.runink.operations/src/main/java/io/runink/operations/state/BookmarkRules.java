@@ -47,10 +47,10 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
     Optional<MissedRows> changed() {
         return input.partitioned()
                         && reader.leavesToLatest(input)
-                        && edge.changed().isAfter(reader.read())
+                        && edge.changed().isAfter(reader.firstRead())
                 ? Optional.of(
                         missed(
-                                new Period(reader.read(), edge.changed()),
+                                new Period(reader.firstRead(), edge.changed()),
                                 " has changed since its rows were built"))
                 : Optional.empty();
     }
@@ -76,8 +76,9 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
         // Otherwise, a reread would write the rows of all partitions to one of them.
         boolean separable =
                 reader.shared == null
-                        || !input.followsSharedBookmark()
-                        || reader.footprint().upsertsSharedOutputs();
+                        || (input.followsSharedBookmark()
+                                ? reader.footprint().upsertsSharedOutputs()
+                                : !reader.superseded());
         return new MissedRows(
                 period,
                 edge.subject() + reason,

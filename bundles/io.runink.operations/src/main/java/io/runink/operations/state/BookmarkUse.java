@@ -37,8 +37,15 @@ record BookmarkUse(List<Job> jobs, Job latest, Instant first, Instant last, Inst
                 .orElseThrow();
     }
 
-    /** Returns the end of a run that read all rows after a time, or {@link StateRules#OPEN}. */
+    /**
+     * Returns the end of the first run that read all rows after a time, or {@link StateRules#OPEN}.
+     */
     Instant rereadAfter(Instant time) {
-        return restarted.isBefore(time) ? StateRules.OPEN : firstBuildAfter(restarted);
+        return restarted.isBefore(time)
+                ? StateRules.OPEN
+                : jobs.stream()
+                        .map(it -> it.firstRereadAfter(time))
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
     }
 }

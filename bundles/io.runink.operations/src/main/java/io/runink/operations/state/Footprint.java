@@ -332,10 +332,13 @@ public record Footprint(
                                                 .anyMatch(since::contains));
     }
 
-    /** Returns whether all partitions write the same datasets, and do so by key. */
+    /**
+     * Returns whether all partitions write the same rows to the same datasets, and do so by key.
+     */
     boolean upsertsSharedOutputs() {
-        return outputs.stream()
-                .allMatch(it -> it.effect() == WriteEffect.UPSERT && !it.partitioned());
+        return !stepUsesPartition
+                && outputs.stream()
+                        .allMatch(it -> it.effect() == WriteEffect.UPSERT && !it.partitioned());
     }
 
     /** Returns whether a partition takes only the rows of its period from an input. */

@@ -61,7 +61,7 @@ final class Gaps {
         job.versions.stream()
                 .map(Job.Version::runs)
                 .filter(it -> it.definition().replay())
-                .forEach(it -> entry(gaps, job).addAll(it.periods()));
+                .forEach(it -> it.periods().from(Instant.MIN).forEach(entry(gaps, job)::add));
         entry(endedElsewhere, job).addAll(job.reloaded.keySet());
         withdrawn(job).forEach(it -> addMissed(job, it, it.gap()));
         for (JobGraph.Edge edge : edges) {
@@ -69,7 +69,9 @@ final class Gaps {
             if (input != null) {
                 BookmarkRules rules = new BookmarkRules(job, edge, input);
                 of(edge).forEach(it -> followRepair(rules, it));
-                late(edge).forEach(it -> followLate(rules, it));
+                if (input.byWatermark() || passesOn(job, input)) {
+                    late(edge).forEach(it -> followLate(rules, it));
+                }
                 rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
             }
         }
@@ -95,11 +97,20 @@ final class Gaps {
         if (rows != null) {
             addMissed(job, rows, new Period(rows.gap().until(), rows.gap().until()));
             entry(late, job).add(rows.gap());
-        } else if (!job.footprint().hasBookmark()
-                && !job.footprint().selectsPeriod(rules.input())
-                && job.ranDuring(period)) {
-            entry(late, job).add(new Period(period.from(), job.firstBuildAfter(period.until())));
+        } else if (passesOn(job, rules.input()) && job.bookmarkUse().ranDuring(period)) {
+            entry(late, job)
+                    .add(
+                            new Period(
+                                    period.from(),
+                                    job.bookmarkUse().firstBuildAfter(period.until())));
         }
+    }
+
+    /** Returns whether the next run of a job writes the rows of any period that an input gains. */
+    private static boolean passesOn(Job job, Footprint.Input input) {
+        return input.reference() == Footprint.Reference.NONE
+                && !job.footprint().selectsPeriod(input)
+                && !job.past;
     }
 
     /** Rows are late if a past partition wrote them, or a run that ignored its bookmarks. */
@@ -159,12 +170,15 @@ final class Gaps {
         job.rejecting.forEach((run, superseded) -> {
             if (superseded) {
                 job.regular()
-                        .filter(it -> !Job.forgotten(it, run.until()))
-                        .flatMap(it -> it.periods().stream())
-                        .map(Period::until)
-                        .filter(it ->
-                                it.isAfter(run.until())
-                                        && counts.getOrDefault(it, 0L) < run.rejected())
+                        .flatMap(it ->
+                                it.periods()
+                                        .from(run.from())
+                                        .map(Period::until)
+                                        .filter(end ->
+                                                end.isAfter(run.until())
+                                                        && counts.getOrDefault(end, 0L)
+                                                                < run.rejected())
+                                        .limit(1))
                         .min(Comparator.naturalOrder())
                         .ifPresent(it ->
                                 starts.merge(

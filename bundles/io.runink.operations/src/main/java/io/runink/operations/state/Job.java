@@ -8,6 +8,7 @@ import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
+import io.runink.service.history.Timeline;
 import io.runink.service.quarantine.QuarantineService;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -212,11 +214,14 @@ public final class Job {
 
     /** Returns when a completed run last ignored its bookmarks. */
     Instant restarted() {
-        return regular().map(RunGroup::reread).reduce(RunGroup.NEVER, RunGroup::later);
+        return regular()
+                .flatMap(it -> it.rereads().before(Instant.MAX).stream())
+                .map(Period::from)
+                .reduce(RunGroup.NEVER, RunGroup::later);
     }
 
     /** Returns what distinguishes the bookmarks of one scenario: parameters and sinks. */
-    List<Object> consumer() {
+    static List<Object> consumer(RunDefinition definition, Footprint footprint) {
         return List.of(
                 definition.bindings().parameters(),
                 footprint.outputs().stream()
@@ -249,40 +254,27 @@ public final class Job {
         return Objects.requireNonNullElse(accepted.ceiling(time), StateRules.OPEN);
     }
 
-    /** Runs before the retained ones may have been at any time. */
     boolean ranDuring(Period period) {
         return regular()
-                .anyMatch(runs ->
-                        (forgotten(runs, period.from()) && runs.first().isBefore(period.until()))
-                                || runs.periods().stream()
-                                        .anyMatch(it ->
-                                                it.until().isAfter(period.from())
-                                                        && it.from().isBefore(period.until())));
-    }
-
-    /** Returns whether the first run after a time may no longer be among the retained ones. */
-    static boolean forgotten(RunGroup runs, Instant time) {
-        return runs.periods().size() == RunGroup.PERIODS_MAX
-                && runs.periods().getFirst().from().isAfter(time);
+                .flatMap(it -> it.periods().before(period.until()).stream())
+                .anyMatch(it -> it.until().isAfter(period.from()));
     }
 
     /** Returns the end of the first run that began after a time, or {@link StateRules#OPEN}. */
     Instant firstBuildAfter(Instant time) {
-        Instant first = StateRules.OPEN;
-        for (RunGroup runs : regular().toList()) {
-            List<Period> builds = runs.periods();
-            // If that run is no longer among the retained ones, it is assumed to have been prompt.
+        return firstAfter(time, RunGroup::periods);
+    }
 
-            Instant end =
-                    forgotten(runs, time)
-                            ? time
-                            : builds.stream()
-                                    .filter(it -> !it.from().isBefore(time))
-                                    .map(Period::until)
-                                    .findFirst()
-                                    .orElse(StateRules.OPEN);
-            first = end.isBefore(first) ? end : first;
-        }
-        return first;
+    /** Likewise, for the runs that ignored their bookmarks. */
+    Instant firstRereadAfter(Instant time) {
+        return firstAfter(time, RunGroup::rereads);
+    }
+
+    private Instant firstAfter(Instant time, Function<RunGroup, Timeline> runs) {
+        return regular()
+                .flatMap(it -> runs.apply(it).from(time).limit(1))
+                .map(Period::until)
+                .min(Comparator.naturalOrder())
+                .orElse(StateRules.OPEN);
     }
 }

@@ -69,7 +69,8 @@ public final class JobGraph {
         for (Footprint.Input input : job.footprint().inputs()) {
             List<Writes.Write> feeding = writes.feeding(input);
             feeding.forEach(it -> edge(job, input, it).ifPresent(all::add));
-            if (feeding.stream().noneMatch(it -> it.job().equals(job))) {
+            if (feeding.stream()
+                    .noneMatch(it -> it.job().equals(job) || job.leavesToLatest(input))) {
                 external.computeIfAbsent(job, _ -> new ArrayList<>()).add(input);
             }
         }
@@ -156,7 +157,7 @@ public final class JobGraph {
         return edges.getOrDefault(job, List.of());
     }
 
-    /** Returns the inputs that a job does not write itself. */
+    /** Returns the inputs whose files can outdate a job. It does not write them itself. */
     List<Footprint.Input> foreignInputs(Job job) {
         return external.getOrDefault(job, List.of());
     }
@@ -192,15 +193,17 @@ public final class JobGraph {
     /** Returns the jobs that dataset triggers may start after a run of a job, directly or not. */
     public List<Job> triggeredBy(Job job) {
         List<Job> reached = new ArrayList<>(List.of(job));
+        Set<Job> seen = new HashSet<>(reached);
         for (int i = 0; i < reached.size(); i++) {
             List<String> written = reached.get(i).footprint().written();
             for (Job other : awaiting) {
-                if (!reached.contains(other)
+                if (!seen.contains(other)
                         && awaited(other).stream()
                                 .anyMatch(uri ->
                                         written.stream()
                                                 .anyMatch(it -> DatasetOverlap.exists(uri, it)))) {
                     reached.add(other);
+                    seen.add(other);
                 }
             }
         }

@@ -55,7 +55,10 @@ final class Jobs {
             Footprint footprint =
                     known.orElseGet(() ->
                             Footprint.reported(group.runs().findFirst().orElseThrow().outputs()));
-            Job job = owner(definition, footprint).orElse(null);
+            Job job =
+                    owner(definition, footprint)
+                            .or(() -> successor(definition, footprint, expected))
+                            .orElse(null);
             if (job == null) {
                 job = new Job(definition, footprint, null);
                 job.retired =
@@ -114,6 +117,19 @@ final class Jobs {
                         candidates.stream()
                                 .filter(it -> sharesDatasets(it, run, footprint))
                                 .findFirst());
+    }
+
+    /** A renamed scenario can keep its bookmark, and then still lacks the rows that it missed. */
+    private static Optional<Job> successor(
+            RunDefinition run, Footprint footprint, List<Job> deployed) {
+        return run.deployment().isEmpty() || !footprint.hasBookmark()
+                ? Optional.empty()
+                : deployed.stream()
+                        .filter(it ->
+                                it.definition().herd().equals(run.herd())
+                                        && it.footprint().hasBookmark()
+                                        && sharesDatasets(it, run, footprint))
+                        .findFirst();
     }
 
     private static boolean sharesDatasets(Job job, RunDefinition run, Footprint footprint) {
@@ -187,10 +203,14 @@ final class Jobs {
                     markOvertaken(it);
                     it.stream()
                             .filter(job -> job.footprint().sharesBookmark())
-                            .collect(Collectors.groupingBy(Job::consumer))
+                            .collect(Collectors.groupingBy(Jobs::consumer))
                             .values()
                             .forEach(Jobs::shareBookmarks);
                 });
+    }
+
+    private static List<Object> consumer(Job job) {
+        return Job.consumer(job.definition(), job.footprint());
     }
 
     private static void shareBookmarks(List<Job> pipeline) {

@@ -65,9 +65,8 @@ public final class StateReader {
         rejected.forEach(jobs::addRejected);
         for (Job job : jobs.all()) {
             if (job.footprint().hasBookmark()) {
-                Acceptances entry = Acceptances.of(job);
-                job.accepted.addAll(entry.times(image));
-                Optional.ofNullable(assumed.get(entry)).ifPresent(job.accepted::add);
+                Acceptances.all(job).forEach(it -> job.accepted.addAll(it.times(image)));
+                Optional.ofNullable(assumed.get(Acceptances.of(job))).ifPresent(job.accepted::add);
             }
         }
         if (!jobs.all().isEmpty()) {
@@ -160,12 +159,17 @@ public final class StateReader {
                         .map(it -> DatasetFiles.of(it.path()))
                         .orElse(List.of());
         EndedRun.Read read = run.inputs().get(input.source().name());
-        boolean fewer =
-                read != null
-                        && !input.incremental()
-                        && !files.isEmpty()
-                        && files.size() < read.files();
-        return fewer || files.stream().anyMatch(it -> changedAfter(it, run.from()));
+        return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
+                || files.stream().anyMatch(it -> changedAfter(it, run.from()));
+    }
+
+    /** Swapping a directory or a link changes the time of no file. */
+    private static boolean replaced(List<Path> files, EndedRun.Read read) {
+        return files.size() < read.files()
+                || (files.size() == read.files()
+                        && read.bytes() >= 0
+                        && read.bytes()
+                                != files.stream().mapToLong(it -> it.toFile().length()).sum());
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /** The only definition of the states of datasets. Has no side effects. */
 final class StateRules {
@@ -88,17 +89,21 @@ final class StateRules {
                 ? Optional.empty()
                 : because(
                         job.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK,
-                        open.getFirst().reason());
+                        reasons(open));
     }
 
     private static Optional<JobState> uncorrectable(List<MissedRows> open) {
+        return open.isEmpty()
+                ? Optional.empty()
+                : because(Cause.UNCORRECTABLE, reasons(open) + ", which a refresh cannot correct");
+    }
+
+    /** An acceptance covers all of them, so the user must see them all. */
+    private static String reasons(List<MissedRows> open) {
         return open.stream()
-                .filter(it -> !it.correctable())
-                .findFirst()
-                .map(it ->
-                        new JobState(
-                                Cause.UNCORRECTABLE,
-                                it.reason() + ", which a refresh cannot correct"));
+                .map(MissedRows::reason)
+                .distinct()
+                .collect(Collectors.joining(", and "));
     }
 
     private Optional<JobState> accepted(Job job) {

@@ -9,6 +9,7 @@ import io.runink.barn.state.testing.Samples;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
+import io.runink.service.history.Timeline;
 import io.runink.trigger.TriggersComponent;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,8 +58,8 @@ final class ExpectedPartitionsTest {
                         Map.of(),
                         RunGroup.NEVER,
                         FIRST,
-                        RunGroup.NEVER,
-                        List.of(),
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
                         true);
         assertThat(expected.of(List.of(runs), List.of())).containsExactly("2027-03-03");
     }

@@ -40,6 +40,7 @@ final class GeneratedStatesTest {
     private static final class History {
         private static final int DAYS = 5;
         private static final int STEPS_MAX = 100;
+        private static final int IDLE_RUNS = 40;
 
         private final Random random;
         private final List<String> events = new ArrayList<>();
@@ -115,6 +116,13 @@ final class GeneratedStatesTest {
             assertThat(states().values())
                     .as("%s", events)
                     .allMatch(it -> it.state() == DatasetState.CURRENT);
+
+            // Runs that change nothing must not reopen what was settled.
+            SimulatedPipeline last = readers.getLast();
+            for (int i = 0; i < IDLE_RUNS; i++) {
+                last.run(DAYS, false);
+            }
+            assertThat(step()).as("%s", events).isFalse();
         }
 
         /** Loads the three rows of a day, of which one may be rejected. */

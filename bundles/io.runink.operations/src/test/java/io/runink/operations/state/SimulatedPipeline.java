@@ -113,8 +113,7 @@ final class SimulatedPipeline {
         RunDefinition definition =
                 new RunDefinition("shop", name, "", name, "/", bindings, rejected != null);
         RunGroup old = runs.getOrDefault(definition, RunGroup.empty(definition));
-        List<Period> periods = new ArrayList<>(old.periods());
-        periods.add(new Period(rejected == null ? from : rejected, until));
+        Period period = new Period(rejected == null ? from : rejected, until);
         runs.put(
                 definition,
                 new RunGroup(
@@ -124,9 +123,8 @@ final class SimulatedPipeline {
                         written.isEmpty() ? old.changed() : Map.of("sink", until),
                         RunGroup.NEVER,
                         old.completed() == null ? from : old.first(),
-                        again ? from : old.reread(),
-                        periods.subList(
-                                Math.max(0, periods.size() - RunGroup.PERIODS_MAX), periods.size()),
+                        again ? old.rereads().with(period) : old.rereads(),
+                        old.periods().with(period),
                         false));
         return from;
     }

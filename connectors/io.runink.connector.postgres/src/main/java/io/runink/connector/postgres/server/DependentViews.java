@@ -27,6 +27,10 @@ public final class DependentViews {
               (relkind = 'm', 'is materialized'),
               (relpersistence = 't', 'is temporary'),
               (NOT pg_has_role(relowner, 'USAGE'), 'has another owner'),
+                -- Since version 16, restoring the owner requires a separate right.
+                (NOT pg_has_role(relowner, CASE
+                    WHEN current_setting('server_version_num')::int < 160000 THEN 'MEMBER'
+                    ELSE 'SET' END), 'has another owner'),
               (NOT has_schema_privilege(relowner, relnamespace, 'CREATE')
                 OR NOT has_schema_privilege(relnamespace, 'USAGE'),
                 'is in a schema in which its owner cannot create it'),
