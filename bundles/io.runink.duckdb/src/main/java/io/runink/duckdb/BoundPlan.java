@@ -2,12 +2,14 @@ package io.runink.duckdb;
 
 import io.runink.api.error.RuninkException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -17,8 +19,9 @@ import java.util.regex.Pattern;
  * @param columns for each table that it reads, the indexes of the columns that it uses
  * @param rowWise whether it only projects and filters one table, with the same result however the
  *     rows are divided
+ * @param nested whether it has subqueries, which may select columns that nothing uses
  */
-record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise) {
+record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise, boolean nested) {
 
     private static final String TABLE_SCAN = "seq_scan";
 
@@ -69,6 +72,31 @@ record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise) {
         }
     }
 
+    /**
+     * Removes the columns that only a subquery selects, as {@code SELECT *} does.
+     *
+     * @param setup creates the query's tables and variables
+     */
+    BoundPlan pruned(String sql, long memoryBytes, Consumer<DuckDatabase> setup) {
+        if (!nested) {
+            return this;
+        }
+        try (DuckDatabase duck = DuckDatabase.forPruning(memoryBytes)) {
+            setup.accept(duck);
+            String json = duck.plan(sql, true);
+            Map<String, Set<Integer>> fewer = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            if (!json.isEmpty()) {
+                parse(duck, json).ifPresent(it -> fewer.putAll(it.columns));
+            }
+            columns.forEach((table, bound) ->
+                    fewer.computeIfAbsent(table, _ -> new HashSet<>(bound)).retainAll(bound));
+            return new BoundPlan(fewer, rowWise, nested);
+        } catch (RuninkException e) {
+            // The query then runs with the columns that it selects.
+            return this;
+        }
+    }
+
     private static boolean dynamic(DuckDatabase duck, String sql) {
         return DYNAMIC.matcher(duck.syntaxTree(sql)).find();
     }
@@ -95,6 +123,8 @@ record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise) {
         }
         boolean rowWise =
                 ROW_WISE.contains(types) && columns.size() == 1 && !PER_QUERY.matcher(json).find();
-        return Optional.of(new BoundPlan(columns, rowWise));
+        return Optional.of(
+                new BoundPlan(
+                        columns, rowWise, Collections.frequency(types, "LOGICAL_PROJECTION") > 1));
     }
 }

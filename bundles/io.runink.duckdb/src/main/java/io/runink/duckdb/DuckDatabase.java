@@ -28,6 +28,11 @@ import org.apache.arrow.vector.FieldVector;
  */
 public final class DuckDatabase implements AutoCloseable {
 
+    /** Without the choice of join sides, DuckDB 1.5 cannot serialize many pruned plans. */
+    private static final String OTHER_OPTIMIZERS =
+            "FROM duckdb_optimizers() WHERE name NOT IN ('unused_columns', 'cte_inlining',"
+                    + " 'build_side_probe_side')";
+
     private final Arena arena = Arena.ofShared();
     private final MemorySegment database = arena.allocate(NativeLibrary.POINTER);
     private final MemorySegment connection = arena.allocate(NativeLibrary.POINTER);
@@ -52,7 +57,12 @@ public final class DuckDatabase implements AutoCloseable {
     }
 
     static DuckDatabase open(Limits limits) {
-        return open(":memory:", "AUTOMATIC", limits);
+        return open(":memory:", "AUTOMATIC", limits, false);
+    }
+
+    /** Opens an in-memory database whose optimizer removes nothing because a table is empty. */
+    static DuckDatabase forPruning(long memoryBytes) {
+        return open(":memory:", "AUTOMATIC", new Limits(memoryBytes, 1, null), true);
     }
 
     /**
@@ -61,14 +71,20 @@ public final class DuckDatabase implements AutoCloseable {
      * @param memoryBytes the combined limit for pages and queries
      */
     public static DuckDatabase read(Path file, long memoryBytes) {
-        return open(file.toString(), "READ_ONLY", new Limits(memoryBytes, 1, null));
+        return open(file.toString(), "READ_ONLY", new Limits(memoryBytes, 1, null), false);
     }
 
-    private static DuckDatabase open(String name, String access, Limits limits) {
+    private static DuckDatabase open(String name, String access, Limits limits, boolean pruning) {
         DuckDatabase duck = new DuckDatabase(limits);
         boolean done = false;
         try {
             duck.start(name, access);
+            if (pruning) {
+                duck.execute(
+                        "SET disabled_optimizers = "
+                                + literal(String.join(",", duck.texts(OTHER_OPTIMIZERS))));
+            }
+            duck.execute("SET lock_configuration = true");
             done = true;
             return duck;
         } finally {
@@ -116,7 +132,6 @@ public final class DuckDatabase implements AutoCloseable {
             execute("SET max_temp_directory_size = '" + spill.bytes() / 16 * 15 + "B'");
         }
         execute("SET TimeZone = 'UTC'");
-        execute("SET lock_configuration = true");
     }
 
     private void set(MemorySegment config, String name, String value) {
@@ -261,11 +276,17 @@ public final class DuckDatabase implements AutoCloseable {
 
     /** Returns the bound, unoptimized plan of a valid query as JSON; empty if there is none. */
     String plan(String sql) {
+        return plan(sql, false);
+    }
+
+    String plan(String sql, boolean optimized) {
         String plan =
                 texts(
                                 "SELECT json_serialize_plan("
                                         + literal(sql)
-                                        + ", optimize := false)::VARCHAR")
+                                        + ", optimize := "
+                                        + optimized
+                                        + ")::VARCHAR")
                         .getFirst();
         return plan.startsWith("{\"error\":false") ? plan : "";
     }

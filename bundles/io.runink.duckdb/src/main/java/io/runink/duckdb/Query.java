@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -95,18 +96,19 @@ public final class Query implements AutoCloseable {
                         it ->
                                 "CAST(getvariable('%s') AS %s)"
                                         .formatted(prefix + it.name(), it.sqlType()));
+        Consumer<DuckDatabase> variables =
+                in -> values.values().forEach(it -> in.define(prefix + it.name(), it.text()));
+        Consumer<DuckDatabase> setup =
+                variables.andThen(
+                        in -> names.forEach((name, input) -> in.create(name, inputs.get(input))));
         DuckDatabase duck =
                 DuckDatabase.open(new Limits(memoryBytes, threads, spill.directory().orElse(null)));
         boolean done = false;
         try {
-            for (Map.Entry<String, Integer> name : names.entrySet()) {
-                duck.create(name.getKey(), inputs.get(name.getValue()));
-            }
-            for (BoundValue value : values.values()) {
-                duck.define(prefix + value.name(), value.text());
-            }
+            setup.accept(duck);
             duck.select(sql).close();
-            Optional<BoundPlan> plan = BoundPlan.of(duck, sql);
+            Optional<BoundPlan> plan =
+                    BoundPlan.of(duck, sql).map(it -> it.pruned(sql, memoryBytes, setup));
             if (plan.isPresent()) {
                 names.keySet().forEach(duck::drop);
             } else {
@@ -114,9 +116,7 @@ public final class Query implements AutoCloseable {
                 // this query columns that it does not name, and so bypass their masks.
                 duck.close();
                 duck = DuckDatabase.open(new Limits(memoryBytes, threads, null));
-                for (BoundValue value : values.values()) {
-                    duck.define(prefix + value.name(), value.text());
-                }
+                variables.accept(duck);
             }
             Query query = new Query(duck, sql, plan.isPresent());
             for (int input = 0; input < inputs.size(); input++) {
