@@ -44,6 +44,10 @@ final class ColumnChunkReader {
     private @Nullable ValueDecoder decoder;
     private long leftInChunk;
     private int leftInPage;
+    private long chunkBytes;
+
+    /** A failure of {@link #preload}, which is thrown when the column is decoded. */
+    private @Nullable Exception failure;
 
     /**
      * Creates a reader.
@@ -74,6 +78,23 @@ final class ColumnChunkReader {
         dictionary = null;
         leftInChunk = chunk.getNum_values();
         leftInPage = 0;
+        chunkBytes = chunk.getTotal_uncompressed_size();
+    }
+
+    boolean preloadable() {
+        return chunkBytes >= PageLoader.SHARED_CHUNK_MIN
+                && chunkBytes <= PageLoader.SHARED_CHUNK_MAX;
+    }
+
+    /** Loads the dictionary and the first data page of a column chunk, in any thread. */
+    void preload(PageLoader loader) {
+        try {
+            while (leftInPage == 0 && leftInChunk > 0) {
+                nextPage(loader);
+            }
+        } catch (IOException | RuntimeException e) {
+            failure = e;
+        }
     }
 
     /** Returns the column chunk's metadata. The chunk must be in this file and unencrypted. */
@@ -102,11 +123,17 @@ final class ColumnChunkReader {
      * @return the number of entries, at most {@code most}; 0 at the end of the column chunk
      */
     int levels(byte[] defined, byte[] repeated, int offset, int most) throws IOException {
+        if (failure instanceof IOException e) {
+            throw e;
+        }
+        if (failure instanceof RuntimeException e) {
+            throw e;
+        }
         while (leftInPage == 0) {
             if (leftInChunk <= 0) {
                 return 0;
             }
-            nextPage();
+            nextPage(pages);
         }
         int count = Math.min(most, leftInPage);
         leftInPage -= count;
@@ -131,7 +158,7 @@ final class ColumnChunkReader {
         decoder.read(into, count, limit);
     }
 
-    private void nextPage() throws IOException {
+    private void nextPage(PageLoader loader) throws IOException {
         if (position >= end) {
             throw new CorruptFileException("it has fewer values than it declares");
         }
@@ -149,15 +176,15 @@ final class ColumnChunkReader {
         DataPageHeader first = header.getData_page_header();
         DataPageHeaderV2 second = header.getData_page_header_v2();
         if (names != null) {
-            dictionary(pages.readBriefly(codec, header, body), names.getNum_values());
+            dictionary(loader.readBriefly(codec, header, body), names.getNum_values());
         } else if (first != null) {
-            page = pages.read(codec, header, body, 0, page);
+            page = loader.read(codec, header, body, 0, page);
             PageInput input = new PageInput(page, 0, length);
             repetitions = levels(input, first.getRepetition_level_encoding(), column.repetition());
             definitions = levels(input, first.getDefinition_level_encoding(), column.definition());
             begin(first.getEncoding(), input, first.getNum_values());
         } else if (second != null) {
-            begin(second, header, body);
+            begin(second, header, body, loader);
         }
     }
 
@@ -197,7 +224,8 @@ final class ColumnChunkReader {
     }
 
     /** In data pages of version 2, the levels precede the compressed part. */
-    private void begin(DataPageHeaderV2 second, PageHeader header, long body) throws IOException {
+    private void begin(DataPageHeaderV2 second, PageHeader header, long body, PageLoader loader)
+            throws IOException {
         int repeated = second.getRepetition_levels_byte_length();
         int defined = second.getDefinition_levels_byte_length();
         long plain = (long) repeated + defined;
@@ -209,7 +237,7 @@ final class ColumnChunkReader {
         }
         boolean compressed = !second.isSetIs_compressed() || second.isIs_compressed();
         CompressionCodec used = compressed ? codec : CompressionCodec.UNCOMPRESSED;
-        page = pages.read(used, header, body, (int) plain, page);
+        page = loader.read(used, header, body, (int) plain, page);
         PageInput input = new PageInput(page, 0, length);
         repetitions = levels(input.part(repeated), column.repetition());
         definitions = levels(input.part(defined), column.definition());

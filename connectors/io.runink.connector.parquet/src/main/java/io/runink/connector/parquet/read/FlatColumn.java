@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A primitive top-level column, which is decoded in bulk. */
 final class FlatColumn extends DecodedColumn {
 
-    private final ColumnChunkReader reader;
+    final ColumnChunkReader reader;
     private final boolean required;
     private final ValueFormatter text;
     private final ColumnVectors vectors;

@@ -2,6 +2,13 @@ package io.runink.connector.parquet.read;
 
 import io.runink.connector.parquet.file.ParquetError;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.PageHeader;
@@ -9,17 +16,38 @@ import org.apache.parquet.format.PageHeader;
 /** Reads, verifies and decompresses pages, within a memory budget that all columns share. */
 final class PageLoader {
 
+    /** Smaller column chunks take less time to load than to hand to another thread. */
+    static final int SHARED_CHUNK_MIN = 32 << 10;
+
+    /** This limits each of a helper's two buffers. DuckDB's chunks of numbers have up to 1 MB. */
+    static final int SHARED_CHUNK_MAX = 2 << 20;
+
+    /** The reader's own decoding takes as long as about three threads need for its pages. */
+    private static final int HELPERS_MAX = 3;
+
     private final FileInput input;
     private final MetadataReader metadata;
     private final PageDecompressor decompressor = new PageDecompressor();
     private final long most;
+
+    /** The buffers of a helper are not charged, so that the limit does not depend on the CPUs. */
+    private final boolean helper;
+
+    private final List<PageLoader> helpers = new ArrayList<>();
     private byte[] stored = new byte[0];
     private byte[] shared = new byte[0];
-    private long used;
+    private final AtomicLong used;
 
     PageLoader(FileInput input, String uri, long most) {
+        this(input, new MetadataReader(input, uri), most, new AtomicLong(), false);
+    }
+
+    private PageLoader(
+            FileInput input, MetadataReader metadata, long most, AtomicLong used, boolean helper) {
         this.input = input;
-        this.metadata = new MetadataReader(input, uri);
+        this.metadata = metadata;
+        this.used = used;
+        this.helper = helper;
         this.most = most;
     }
 
@@ -33,9 +61,36 @@ final class PageLoader {
         return metadata.header(position, end);
     }
 
+    /** Loads the first pages of the column chunks of a local file, on all of the slice's CPUs. */
+    void preload(List<ColumnChunkReader> readers) {
+        Queue<ColumnChunkReader> waiting = new ConcurrentLinkedQueue<>();
+        readers.stream().filter(ColumnChunkReader::preloadable).forEach(waiting::add);
+        int count =
+                Math.min(
+                        HELPERS_MAX,
+                        Math.min(waiting.size(), Runtime.getRuntime().availableProcessors()) - 1);
+        if (count < 1 || !(input instanceof FileInput.Channel)) {
+            return;
+        }
+        while (helpers.size() < count) {
+            helpers.add(new PageLoader(input, metadata, most, used, true));
+        }
+        ForkJoinTask.invokeAll(
+                Stream.concat(Stream.of(this), helpers.stream().limit(count))
+                        .map(it -> ForkJoinTask.adapt(() -> it.drain(waiting)))
+                        .toList());
+    }
+
+    private void drain(Queue<ColumnChunkReader> waiting) {
+        for (ColumnChunkReader it = waiting.poll(); it != null; it = waiting.poll()) {
+            it.preload(this);
+        }
+    }
+
     /** Reads a page that is valid until the next call of this method. */
     PageInput readBriefly(CompressionCodec codec, PageHeader header, long position)
             throws IOException {
+        shared = fitting(shared, header.getUncompressed_page_size(), !helper);
         shared = read(codec, header, position, 0, shared);
         return new PageInput(shared, 0, header.getUncompressed_page_size());
     }
@@ -52,10 +107,10 @@ final class PageLoader {
             throws IOException {
         int size = header.getCompressed_page_size();
         int length = header.getUncompressed_page_size();
-        byte[] page = fitting(into, length);
+        byte[] page = fitting(into, length, true);
         int count = size;
         if (codec != CompressionCodec.UNCOMPRESSED) {
-            stored = fitting(stored, size);
+            stored = fitting(stored, size, !helper);
             load(header, position, stored);
             System.arraycopy(stored, 0, page, 0, plain);
             count = plain;
@@ -82,19 +137,20 @@ final class PageLoader {
         }
     }
 
-    private byte[] fitting(byte[] array, int length) {
+    private byte[] fitting(byte[] array, int length, boolean charged) {
         long needed = (long) length + Long.BYTES;
         if (array.length >= needed) {
             return array;
         }
-        reserve(needed - array.length);
+        if (charged || length > SHARED_CHUNK_MAX) {
+            reserve(needed - array.length);
+        }
         return new byte[(int) needed];
     }
 
     /** Charges memory to the budget; a negative amount returns it. */
     void reserve(long bytes) {
-        used += bytes;
-        if (used > most) {
+        if (used.addAndGet(bytes) > most) {
             throw ParquetError.TOO_LARGE.exception(
                     "the loaded pages exceed " + most + " bytes in total",
                     "raise the slice's memory, or 'page-bytes' if it is set, or write smaller row"

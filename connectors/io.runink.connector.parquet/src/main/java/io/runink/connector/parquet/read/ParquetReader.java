@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.RowGroup;
@@ -333,11 +334,23 @@ public final class ParquetReader implements SourceReader {
                 }
                 List<ColumnChunk> chunks = MetadataReader.required(group.getColumns(), "columns");
                 columns.forEach(it -> it.column.begin(chunks));
+                if (left > 0 && !columns.isEmpty()) {
+                    columns.getFirst().column.context.pages().preload(flat());
+                }
             }
             return true;
         } catch (RuntimeException e) {
             throw damaged("'" + context.uri() + "'", e);
         }
+    }
+
+    private List<ColumnChunkReader> flat() {
+        return columns.stream()
+                .flatMap(it ->
+                        it.column instanceof FlatColumn flat
+                                ? Stream.of(flat.reader)
+                                : Stream.empty())
+                .toList();
     }
 
     /**
