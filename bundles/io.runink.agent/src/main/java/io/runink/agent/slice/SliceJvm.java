@@ -131,10 +131,11 @@ final class SliceJvm {
         options.add("-XX:Tier3InvocationThreshold=800");
         options.add("-XX:Tier3MinInvocationThreshold=400");
         options.add("-XX:Tier3CompileThreshold=8000");
-        // Otherwise, a class is generated for each member accessed by reflection.
-        options.add("-Djdk.reflect.useNativeAccessorOnly=true");
         if (pace == Pace.QUICK) {
             options.add("-XX:TieredStopAtLevel=1");
+            // Otherwise, a class is generated for each member accessed by reflection. Long runs
+            // gain from that class, because Arrow creates each view of a buffer by reflection.
+            options.add("-Djdk.reflect.useNativeAccessorOnly=true");
         } else {
             // Ten times the defaults, so that C2 compiles per-row code but not per-batch code.
             // Cold slices then used 10 to 20% less CPU time for five million rows.

@@ -1,12 +1,10 @@
 package io.runink.slice.sink;
 
 import io.runink.api.slice.SliceMessage.Written;
+import io.runink.slice.digest.OutputDigest;
 import io.runink.slice.error.Failures;
-import io.runink.support.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 
 /** An output stream that buffers, counts and digests the bytes of a staged file. */
 public final class StagedOutput extends OutputStream {
@@ -18,7 +16,7 @@ public final class StagedOutput extends OutputStream {
 
     private final String uri;
     private final OutputStream file;
-    private final MessageDigest sha256;
+    private final OutputDigest sha256 = new OutputDigest();
     private byte[] buffer = new byte[FIRST_BYTES];
     private int buffered;
     private long bytes;
@@ -26,7 +24,6 @@ public final class StagedOutput extends OutputStream {
     public StagedOutput(String uri, OutputStream file) {
         this.uri = uri;
         this.file = file;
-        this.sha256 = Sha256.create();
     }
 
     @Override
@@ -80,6 +77,6 @@ public final class StagedOutput extends OutputStream {
 
     /** Returns the size and digest of the output. Call once, at the end. */
     Written written(String node, long rows) {
-        return new Written(node, rows, bytes, HexFormat.of().formatHex(sha256.digest()));
+        return new Written(node, rows, bytes, sha256.finish());
     }
 }
