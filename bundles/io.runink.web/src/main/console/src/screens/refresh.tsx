@@ -72,7 +72,7 @@ function Plan({ name, steps }: { name: string; steps: readonly Step[] }) {
           { does: "Refresh", path: "refresh", body: { herd: name, repeat }, needs: "run.start", herd: name, main: true, then: started },
           ...acceptable.map((pipeline) => ({
             does: `Accept ${plain(pipeline)}`, path: "refresh", body: { herd: name, repeat, accept: [pipeline] }, needs: "run.release", herd: name, then: started,
-            ask: `Accept the earlier rows of ${plain(pipeline)} as they are, and refresh the other datasets? Correct any wrong rows first.`,
+            ask: `Accept the earlier rows of ${plain(pipeline)} as they are, and refresh the other datasets? This cannot be undone, so correct any wrong rows first.`,
           })),
         ]} />
         <div aria-live="polite">

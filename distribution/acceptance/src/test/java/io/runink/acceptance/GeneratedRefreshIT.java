@@ -125,7 +125,7 @@ final class GeneratedRefreshIT {
                 "Item",
                 "\"postgres://{db}/g.raw\", mode=\"upsert\"");
         copy("rates", "\"csv://in/rate.csv\"", "Rate", "\"csv://out/rate.csv\"");
-        // Its bookmark passes a rejected row as soon as a later row is loaded.
+        // It follows transactions. GeneratedStatesTest covers bookmarks that compare values.
         copy(
                 "copy",
                 "\"postgres://{db}/g.raw\", since=\"id\"",

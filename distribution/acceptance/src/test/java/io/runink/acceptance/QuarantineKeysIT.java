@@ -311,16 +311,17 @@ final class QuarantineKeysIT {
     @ValueSource(booleans = {false, true})
     void aRefreshDeliversAPastPartitionToAnIncrementalReader(boolean partitioned) throws Exception {
         scenario("\"csv://{day}.csv\"", TABLE + ", mode=\"upsert\"");
+        runi.write("q.sql", "SELECT *, to_timestamp(version) AS at FROM k.source");
         runi.write(
                 "copy.dsl",
                 """
                 @contract("Item.java")
                 Feature: copy
                 Scenario: Copy
-                  @source(%s, since="version", contract="Item")
+                  @source("postgres://{db}/", since="at", lag="1s", contract="Item", query="q.sql")
                   @sink(%s"upsert")
                 """
-                        .formatted(TABLE, TARGET));
+                        .formatted(TARGET));
         for (int day : List.of(1, 3, 2)) {
             runi.write(
                     "2026-03-0" + day + ".csv", "id,amount,version\n%d,5,%d\n".formatted(day, day));
@@ -413,6 +414,8 @@ final class QuarantineKeysIT {
         assertThat(written(TARGET)).containsExactly("1,5");
 
         replay(run, NEGATE);
+        assertThat(herd.states())
+                .containsEntry("k.target", mode.equals("upsert") ? "outdated" : "incomplete");
         // A regular run reads the repaired file, but not the row that needs it.
         runi.run("run", "--scenario", "price.dsl").exits(0);
         assertThat(written(TARGET)).containsExactly("1,5");
@@ -458,5 +461,39 @@ final class QuarantineKeysIT {
         assertThat(herd.run("datasets", "status").out()).contains("a user accepted");
         assertThat(herd.run("refresh", "--accept", "Price", "--json").codes())
                 .containsExactly("RNK-REFRESH-003");
+    }
+
+    @Test
+    void anAppendingReaderGetsAReplayedRowOnceAndRewrittenRowsOnlyWithConsent() throws Exception {
+        scenario(FILE, TABLE + ", mode=\"upsert\"");
+        database.execute("ALTER TABLE k.target DROP CONSTRAINT target_pkey");
+        runi.write(
+                "log.dsl",
+                """
+                @contract("Item.java")
+                Scenario: Log
+                  @source(%s, since="id", contract="Item")
+                  @sink(%s"append")
+                """
+                        .formatted(TABLE, TARGET));
+        runi.write("in.csv", "id,amount,version\n1,-5,1\n2,7,1\n");
+        String run = load("--partition=2026-03-01").path("run").asText();
+        herd.json("run", "--scenario", "log.dsl");
+        replay(run, NEGATE);
+        herd.json("refresh");
+        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,7");
+
+        runi.write("in.csv", "id,amount,version\n1,5,1\n2,8,1\n");
+        assertThat(herd.run("refresh").exits(4).out()).contains("'Log' may append again");
+        assertThat(herd.run("refresh", "--repeat", "Load").exits(4).out())
+                .contains("unless you have emptied it")
+                .doesNotContain("--accept");
+        assertThat(written(TARGET)).hasSize(2);
+        herd.json("run", "--scenario", "log.dsl");
+        assertThat(herd.states()).containsEntry("k.target", "outdated");
+
+        database.execute("TRUNCATE k.target");
+        herd.json("refresh", "--repeat", "Log");
+        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,8");
     }
 }

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One refresh. It evaluates the states again after each run, so it skips jobs whose inputs stayed
@@ -46,6 +47,8 @@ public final class Refresh {
     /** The Barn's error code for work that an unfinished run is doing. */
     private static final String ALREADY_RUNNING = "RNK-BARN-072";
 
+    private static final String ACCEPTED = "the request accepts its earlier rows";
+
     private final ServiceContext context;
     private final StateReader reader;
     private final RefreshRequest request;
@@ -54,6 +57,7 @@ public final class Refresh {
     /** The planned steps by the keys of their jobs. Jobs that become due later are not added. */
     private final Map<List<String>, RefreshStep> steps = new LinkedHashMap<>();
 
+    private final Set<List<String>> selection = new HashSet<>();
     private final Set<String> earlierRuns = new HashSet<>();
     private final Set<List<String>> started = new HashSet<>();
 
@@ -79,28 +83,13 @@ public final class Refresh {
             assumeAccepted();
         }
         List<Job> selected = new RefreshScope(context, snapshot).of(request);
-        Set<Job> scope = new HashSet<>(selected);
-        Map<Job, Rerun> reruns = new HashMap<>();
-        for (Job job : selected) {
-            if (snapshot.state(job).pending()
-                    && (!reruns.containsKey(job) || snapshot.state(job).due())) {
-                Rerun rerun = Rerun.of(job, List.of(), snapshot);
-                rerun.runs().forEach(it -> reruns.put(it, rerun));
-            }
-        }
-        for (Job job : snapshot.states().keySet()) {
-            // A scenario that runs only with its workflow still changes what others read.
-            if (!reruns.containsKey(job)
-                    && scope.contains(job)
-                    && snapshot.graph().follows(job, reruns::containsKey)) {
-                Rerun rerun = Rerun.of(job, List.of(), snapshot);
-                rerun.runs().forEach(it -> reruns.putIfAbsent(it, rerun));
-            }
-        }
+
+        Map<Job, Rerun> reruns = Rerun.ofAll(selected, snapshot);
+        selected.forEach(it -> selection.add(it.key()));
         for (Job job : snapshot.states().keySet()) {
             Rerun rerun = reruns.get(job);
             boolean uncorrectable =
-                    scope.contains(job)
+                    selection.contains(job.key())
                             && snapshot.state(job).cause() == JobState.Cause.UNCORRECTABLE;
             if (rerun != null || uncorrectable || accepted.contains(job.key())) {
                 job.latest().ifPresent(it -> earlierRuns.add(it.run()));
@@ -129,7 +118,7 @@ public final class Refresh {
 
     private RefreshStep withoutRun(Job job) {
         return accepted.contains(job.key())
-                ? step(job, "the request accepts its earlier rows", "", RefreshOutcome.ACCEPTED)
+                ? step(job, ACCEPTED, "", RefreshOutcome.ACCEPTED)
                 : step(job, snapshot.state(job).reason(), "", RefreshOutcome.BLOCKED);
     }
 
@@ -137,13 +126,16 @@ public final class Refresh {
         RunDefinition it = job.definition();
         boolean acceptable =
                 snapshot.state(job).missed().stream()
-                        .anyMatch(rows -> !rows.correctable() || !caution.isEmpty());
+                        .anyMatch(rows ->
+                                !rows.imminent() && (!rows.correctable() || !caution.isEmpty()));
         return new RefreshStep(
                 it.herd(),
                 it.scenario(),
                 it.partition(),
                 job.footprint().written(),
-                reason,
+                accepted.contains(job.key()) && !reason.startsWith(ACCEPTED)
+                        ? ACCEPTED + "; " + reason
+                        : reason,
                 caution,
                 acceptable,
                 outcome,
@@ -339,8 +331,23 @@ public final class Refresh {
 
     /** Returns the progress of the steps, given the outcome of those that have not started. */
     public RefreshResult result(RefreshOutcome notStarted) {
+        // What became due after the plan is not run, but the refresh must not report success.
+        Stream<RefreshStep> unplanned =
+                snapshot.states().keySet().stream()
+                        .filter(it ->
+                                it.activity() == Job.Activity.IDLE
+                                        && (snapshot.state(it).due()
+                                                || snapshot.state(it).acceptable())
+                                        && selection.contains(it.key())
+                                        && !steps.containsKey(it.key()))
+                        .map(this::withoutRun);
         return new RefreshResult(
-                jobs().stream().filter(this::shown).map(it -> progress(it, notStarted)).toList());
+                Stream.concat(
+                                jobs().stream()
+                                        .filter(this::shown)
+                                        .map(it -> progress(it, notStarted)),
+                                unplanned)
+                        .toList());
     }
 
     private RefreshStep progress(Job job, RefreshOutcome notStarted) {

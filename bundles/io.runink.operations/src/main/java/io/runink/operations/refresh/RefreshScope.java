@@ -63,7 +63,7 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
     /** Returns the selected jobs that have missed rows, and that the request accepts. */
     List<Job> acceptedBy(RefreshRequest request) {
         List<Job> missing =
-                of(request).stream().filter(it -> !snapshot.state(it).missed().isEmpty()).toList();
+                of(request).stream().filter(it -> snapshot.state(it).acceptable()).toList();
         List<Job> accepted = new ArrayList<>();
         for (String name : request.accept()) {
             List<Job> named =

@@ -10,6 +10,7 @@ import io.runink.api.workflow.WorkflowRules;
 import io.runink.operations.state.Footprint;
 import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
+import io.runink.operations.state.MissedRows;
 import io.runink.operations.state.StateSnapshot;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.WriteEffect;
@@ -40,6 +41,29 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
         CONTINUE_WORKFLOW,
         /** A new workflow, because none is stored that has the deployed code. */
         NEW_WORKFLOW
+    }
+
+    /** Returns the reruns that the selected jobs need, by each job that they may run. */
+    static Map<Job, Rerun> ofAll(List<Job> selected, StateSnapshot snapshot) {
+        Set<Job> scope = new HashSet<>(selected);
+        Map<Job, Rerun> reruns = new HashMap<>();
+        for (Job job : selected) {
+            if (snapshot.state(job).pending()
+                    && (!reruns.containsKey(job) || snapshot.state(job).due())) {
+                Rerun rerun = of(job, List.of(), snapshot);
+                rerun.runs().forEach(it -> reruns.put(it, rerun));
+            }
+        }
+        for (Job job : snapshot.states().keySet()) {
+            // A scenario that runs only with its workflow still changes what others read.
+            if (!reruns.containsKey(job)
+                    && scope.contains(job)
+                    && snapshot.graph().follows(job, reruns::containsKey)) {
+                Rerun rerun = of(job, List.of(), snapshot);
+                rerun.runs().forEach(it -> reruns.putIfAbsent(it, rerun));
+            }
+        }
+        return reruns;
     }
 
     /** Returns the rerun of a job, and of those of the other due jobs that share its workflow. */
@@ -134,12 +158,18 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
         if (job.mayHaveRun() && footprint.unsafeTask()) {
             cautions.add("its task is not declared idempotent");
         }
-        if (job.mayHaveRun() && !readsOnlyNewRows(job)) {
+        if (job.mayHaveRun()
+                && (!readsOnlyNewRows(job)
+                        || snapshot.state(job).missed().stream().anyMatch(MissedRows::imminent))) {
+            String unless = method == Method.REREAD ? ", unless you have emptied it" : "";
             footprint.outputs().stream()
                     .filter(it -> it.effect() == WriteEffect.APPEND)
                     .forEach(it ->
                             cautions.add(
-                                    "it may append the same rows to '" + it.uri() + "' again"));
+                                    "it may append the same rows to '"
+                                            + it.uri()
+                                            + "' again"
+                                            + unless));
         }
         // A reread combines the rows of all partitions with the inputs of this one.
         if (job.past()
@@ -178,6 +208,7 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
             cautions.add("it runs without the conditions and approvals of its workflow");
         }
         triggers(job, snapshot).forEach(cautions::add);
+        rewrites(job, snapshot).forEach(cautions::add);
         return String.join(", and ", cautions);
     }
 
@@ -189,12 +220,29 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                 ? Stream.empty()
                 : snapshot.graph().triggeredBy(job).stream()
                         .filter(it -> it.footprint().accumulates())
-                        .map(it ->
-                                it.definition().herd().equals(job.definition().herd())
-                                        ? "'" + it.definition().scenario() + "'"
-                                        : "a pipeline of another herd")
+                        .map(it -> named(it, job))
                         .distinct()
                         .map(it -> "it triggers " + it + ", which is not safe to repeat");
+    }
+
+    /** A schedule or a trigger would run the appending reader without asking. */
+    private Stream<String> rewrites(Job job, StateSnapshot snapshot) {
+        boolean repeats =
+                method == Method.REREAD
+                        || (!job.footprint().hasBookmark()
+                                && job.built().isPresent()
+                                && (snapshot.state(job).cause() != JobState.Cause.FAILURE
+                                        || !job.definition().partition().isEmpty()));
+        return snapshot.graph().appendersOf(job).stream()
+                .filter(it -> repeats && it.built().isPresent())
+                .map(it -> "it rewrites rows that " + named(it, job) + " may append again")
+                .distinct();
+    }
+
+    private static String named(Job other, Job job) {
+        return other.definition().herd().equals(job.definition().herd())
+                ? "'" + other.definition().scenario() + "'"
+                : "a pipeline of another herd";
     }
 
     private boolean readsOnlyNewRows(Job job) {

@@ -14,20 +14,20 @@ final class Arrivals {
 
     private final JobGraph graph;
     private final Gaps gaps;
-    private final Predicate<Job> pending;
+    private final Predicate<Job> lacking;
     private final Footprint period;
     private final Map<Job, Instant> known = new HashMap<>();
 
     /**
      * Creates the view of a reader.
      *
-     * @param pending whether a job still has to run
+     * @param lacking whether a job still lacks rows
      * @param period the reader's footprint
      */
-    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> pending, Footprint period) {
+    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> lacking, Footprint period) {
         this.graph = graph;
         this.gaps = gaps;
-        this.pending = pending;
+        this.lacking = lacking;
         this.period = period;
     }
 
@@ -48,7 +48,7 @@ final class Arrivals {
         if (!writer.footprint().overlaps(period)) {
             return RunGroup.NEVER;
         }
-        return pending.test(writer) ? StateRules.OPEN : edge.changed();
+        return lacking.test(writer) ? StateRules.OPEN : edge.changed();
     }
 
     private Instant through(Job job) {

@@ -1,6 +1,7 @@
 package io.runink.operations.state;
 
 import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,23 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                 : Optional.empty();
     }
 
+    /** Describes the rows that an appending reader receives again after a rewrite. */
+    MissedRows duplicated(Period rewrite) {
+        Instant read = use().firstBuildAfter(rewrite.until());
+        boolean imminent = read.equals(StateRules.OPEN);
+        String reason =
+                imminent
+                        ? " may have rewritten rows, which the next run would append again"
+                        : " may have rewritten rows, which a run has appended again";
+        return new MissedRows(
+                rewrite,
+                edge.subject() + reason,
+                separable(),
+                imminent,
+                use().rereadAfter(rewrite.until()),
+                reader.acceptedAfter(read));
+    }
+
     /** Returns the change of the own reference data of a superseded partition, if any. */
     Optional<MissedRows> changed() {
         return input.partitioned()
@@ -73,17 +91,20 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
     }
 
     private MissedRows missed(Period period, String reason) {
-        // Otherwise, a reread would write the rows of all partitions to one of them.
-        boolean separable =
-                reader.shared == null
-                        || (input.followsSharedBookmark()
-                                ? reader.footprint().upsertsSharedOutputs()
-                                : !reader.superseded());
         return new MissedRows(
                 period,
                 edge.subject() + reason,
-                input.needsRereadAfterRepair() && separable,
+                input.needsRereadAfterRepair() && separable(),
+                false,
                 use().rereadAfter(period.until()),
                 reader.acceptedAfter(period.until()));
+    }
+
+    /** Returns false if a reread would write the rows of all partitions to one of them. */
+    private boolean separable() {
+        return reader.shared == null
+                || (input.followsSharedBookmark()
+                        ? reader.footprint().upsertsSharedOutputs()
+                        : !reader.superseded());
     }
 }

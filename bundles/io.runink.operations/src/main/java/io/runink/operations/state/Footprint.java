@@ -20,11 +20,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -66,6 +64,9 @@ public record Footprint(
             boolean ownBookmark,
             Reference reference) {
 
+        /** Without a lag, these sources follow commits. Any other is assumed to compare values. */
+        private static final List<String> BY_COMMIT = List.of("postgres", "iceberg");
+
         /** Returns whether a bookmark may have passed the rows that a repair of it affects. */
         boolean needsRereadAfterRepair() {
             return byWatermark() || reference == Reference.CORRECTABLE;
@@ -75,7 +76,19 @@ public record Footprint(
         boolean byWatermark() {
             return incremental
                     && source.options().containsKey(ConnectorDescriptor.SINCE)
-                    && !source.readsNewFiles();
+                    && !source.readsNewFiles()
+                    && (source.options().containsKey("lag")
+                            || BY_COMMIT.stream().noneMatch(uri::startsWith));
+        }
+
+        /** Returns whether it reads a row again whenever that is written, even with old values. */
+        boolean byChange() {
+            return incremental && !byWatermark();
+        }
+
+        /** Returns whether a change of it gives a regular run nothing to do. */
+        boolean affectsOnlyNewRows() {
+            return !incremental && reference == Reference.UNCORRECTABLE;
         }
 
         /** Returns whether a bookmark that partitions share decides which of its rows matter. */
@@ -153,8 +166,8 @@ public record Footprint(
                     hours.add(it.last(ChronoUnit.HOURS).text());
                 });
         Plugins plugins = context.need(Plugins.class);
-        Set<Node.Source> keyed = references(dag, plugins, WriteEffect.UPSERT);
-        Set<Node.Source> appended = references(dag, plugins, WriteEffect.APPEND);
+        Set<Node.Source> keyed = SourceRoles.references(dag, plugins, WriteEffect.UPSERT);
+        Set<Node.Source> appended = SourceRoles.references(dag, plugins, WriteEffect.APPEND);
         List<Input> inputs = new ArrayList<>();
 
         TaskNode task =
@@ -169,10 +182,11 @@ public record Footprint(
                                 source,
                                 uris.absolute(uri, task == null ? source.options() : Map.of()),
                                 partitioned,
-                                incremental(source, plugins),
+                                SourceRoles.incremental(source, plugins),
                                 partitioned
                                         || keys.stream()
-                                                .anyMatch(key -> fills(compiled, source, key)),
+                                                .anyMatch(key ->
+                                                        SourceRoles.fills(compiled, source, key)),
                                 reference(
                                         keyed.contains(source),
                                         appended.contains(source),
@@ -186,16 +200,9 @@ public record Footprint(
                 compiled.policy().step(),
                 task != null && !task.builtIn() && !task.idempotent(),
                 task != null && task.builtIn() && task.option("approval").isPresent(),
-                keys.stream().anyMatch(key -> fillsStep(compiled, dag, key)),
+                keys.stream().anyMatch(key -> SourceRoles.fillsStep(compiled, dag, key)),
                 hours.isEmpty() ? "" : hours.getFirst(),
                 hours.isEmpty() ? "" : hours.getLast());
-    }
-
-    private static boolean incremental(Node.Source source, Plugins plugins) {
-        return source.readsNewFiles()
-                || connector(source.uri(), plugins)
-                        .filter(it -> it.incremental(source.options().keySet()))
-                        .isPresent();
     }
 
     private static Reference reference(boolean keyed, boolean appended, boolean partitioned) {
@@ -203,63 +210,6 @@ public record Footprint(
             return Reference.CORRECTABLE;
         }
         return keyed || appended ? Reference.UNCORRECTABLE : Reference.NONE;
-    }
-
-    /** Returns the sources that reach a kind of sink together with another, incremental source. */
-    private static Set<Node.Source> references(Dag dag, Plugins plugins, WriteEffect effect) {
-        Set<String> reaching = new HashSet<>();
-        dag.nodes(Node.Sink.class)
-                .filter(it -> WriteEffect.of(it, plugins) == effect)
-                .forEach(it -> addUpstream(dag, it.name(), reaching));
-        Set<Node.Source> references = new HashSet<>();
-        for (Node.Step step :
-                dag.nodes(Node.Step.class)
-                        .filter(it -> reaching.contains(it.name()) && combines(dag, it))
-                        .toList()) {
-            Set<String> upstream = new HashSet<>();
-            addUpstream(dag, step.name(), upstream);
-            List<Node.Source> sources =
-                    dag.nodes(Node.Source.class)
-                            .filter(it -> upstream.contains(it.name()))
-                            .toList();
-            for (Node.Source source : sources) {
-                if (sources.stream()
-                        .anyMatch(it -> !it.equals(source) && incremental(it, plugins))) {
-                    references.add(source);
-                }
-            }
-        }
-        return references;
-    }
-
-    /** The rows of a union do not depend on each other. */
-    private static boolean combines(Dag dag, Node.Step step) {
-        return !(step.work() instanceof Node.Work.Plug plug && plug.step().equals("union"))
-                && dag.edges().stream().filter(it -> it.to().equals(step.name())).count() > 1;
-    }
-
-    /**
-     * Returns whether a placeholder has put the key of a partition into the options of a source.
-     */
-    private static boolean fills(Dag compiled, Node.Source source, String key) {
-        return source.options().toString().contains(key)
-                && compiled.nodes(Node.Source.class)
-                        .noneMatch(it -> it.options().equals(source.options()));
-    }
-
-    private static boolean fillsStep(Dag compiled, Dag dag, String key) {
-        return dag.nodes(Node.Step.class)
-                .anyMatch(it ->
-                        it.work().toString().contains(key)
-                                && compiled.nodes(Node.Step.class).noneMatch(it::equals));
-    }
-
-    private static void addUpstream(Dag dag, String node, Set<String> found) {
-        if (found.add(node)) {
-            dag.edges().stream()
-                    .filter(it -> it.to().equals(node))
-                    .forEach(it -> addUpstream(dag, it.from(), found));
-        }
     }
 
     private static List<Output> outputs(
@@ -294,10 +244,6 @@ public record Footprint(
         return List.copyOf(outputs);
     }
 
-    private static Optional<ConnectorDescriptor> connector(String uri, Plugins plugins) {
-        return DatasetUri.parse(uri).flatMap(it -> plugins.descriptor(it.scheme(), "source"));
-    }
-
     /** Returns the URIs of the outputs. */
     public List<String> written() {
         return outputs.stream().map(Output::uri).toList();
@@ -306,7 +252,7 @@ public record Footprint(
     /** Returns whether a second run with the same inputs adds to the effects of the first. */
     public boolean accumulates() {
         return unsafeTask
-                || (outputs.stream().anyMatch(it -> it.effect() == WriteEffect.APPEND)
+                || (appends()
                         && (inputs.isEmpty() || !inputs.stream().allMatch(Input::incremental)));
     }
 
@@ -347,7 +293,11 @@ public record Footprint(
                 || (stepUsesPartition && inputs.stream().noneMatch(Input::ownBookmark));
     }
 
-    boolean hasBookmark() {
+    boolean appends() {
+        return outputs.stream().anyMatch(it -> it.effect() == WriteEffect.APPEND);
+    }
+
+    public boolean hasBookmark() {
         return inputs.stream().anyMatch(Input::incremental);
     }
 

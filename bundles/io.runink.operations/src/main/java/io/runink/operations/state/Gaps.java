@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Follows repairs downstream. A gap is a period in which a job's outputs lacked repaired rows. */
 final class Gaps {
@@ -24,6 +25,9 @@ final class Gaps {
 
     /** The periods in which a job's outputs lacked rows that an upstream job wrote out of order. */
     private final Map<Job, Set<Period>> late = new HashMap<>();
+
+    /** The periods at whose end a repair or a repetition wrote rows that readers had seen. */
+    private final Map<Job, Set<Period>> rewritten = new HashMap<>();
 
     Gaps(JobGraph graph) {
         graph.ordered().forEach(it -> add(it, graph.edges(it)));
@@ -63,6 +67,9 @@ final class Gaps {
                 .filter(it -> it.definition().replay())
                 .forEach(it -> it.periods().from(Instant.MIN).forEach(entry(gaps, job)::add));
         entry(endedElsewhere, job).addAll(job.reloaded.keySet());
+        job.rejecting.keySet().stream()
+                .filter(it -> job.rejected.containsKey(it.run()))
+                .forEach(it -> entry(gaps, job).add(new Period(it.from(), StateRules.OPEN)));
         withdrawn(job).forEach(it -> addMissed(job, it, it.gap()));
         for (JobGraph.Edge edge : edges) {
             Footprint.Input input = edge.input();
@@ -72,10 +79,54 @@ final class Gaps {
                 if (input.byWatermark() || passesOn(job, input)) {
                     late(edge).forEach(it -> followLate(rules, it));
                 }
+                if (input.byChange()) {
+                    List.copyOf(entry(rewritten, edge.writer()))
+                            .forEach(it -> followRewrite(rules, it));
+                }
                 rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
             }
         }
         entry(gaps, job).addAll(entry(endedElsewhere, job));
+        Instant first = job.shared == null ? job.firstRead() : job.shared.first();
+        rewrites(job).forEach(it -> entry(rewritten, job).add(new Period(first, it)));
+    }
+
+    /** The regular runs of a pipeline without partitions rewrite its rows by design. */
+    private Stream<Instant> rewrites(Job job) {
+        if (job.footprint().hasBookmark()) {
+            return Stream.concat(
+                    job.regular().flatMap(it -> it.rereads().from(Instant.MIN)).map(Period::until),
+                    missed(job).stream().filter(MissedRows::wasAccepted).map(MissedRows::accepted));
+        }
+        Stream<Instant> ends = entry(gaps, job).stream().map(Period::until);
+        // A replay rebuilds only the outputs that are replaced.
+        if (job.footprint().outputs().stream().noneMatch(it -> it.effect().replaces())) {
+            ends = ends.filter(job::builtAt);
+        }
+        return job.definition().partition().isEmpty()
+                ? ends
+                : Stream.concat(
+                        ends,
+                        job.regular()
+                                .flatMap(it -> it.periods().from(job.firstRead().plusNanos(1)))
+                                .map(Period::until));
+    }
+
+    private void followRewrite(BookmarkRules rules, Period rewrite) {
+        Job job = rules.reader();
+        BookmarkUse use = job.bookmarkUse();
+        if (rewrite.until().equals(StateRules.OPEN) || !use.ranDuring(rewrite)) {
+            return;
+        }
+        if (job.footprint().appends()) {
+            MissedRows rows = rules.duplicated(rewrite);
+            Period gap = new Period(rewrite.until(), rows.gap().until());
+            addMissed(job, rows, gap);
+            entry(gaps, job).add(gap);
+        } else {
+            entry(rewritten, job)
+                    .add(new Period(rewrite.from(), use.firstBuildAfter(rewrite.until())));
+        }
     }
 
     /** A gap in an input lasts in the outputs until a run has read the repaired rows. */
@@ -85,7 +136,10 @@ final class Gaps {
         if (rows != null) {
             addMissed(job, rows, rows.gap());
             entry(gaps, job).add(rows.gap());
-        } else if (!job.leavesToLatest(rules.input()) || job.ranDuring(gap)) {
+        } else if (job.leavesToLatest(rules.input()) && job.ranDuring(gap)) {
+            entry(endedElsewhere, job)
+                    .add(new Period(gap.from(), job.bookmarkUse().firstBuildAfter(gap.until())));
+        } else if (job.applies(rules.input()) || job.ranDuring(gap)) {
             entry(gaps, job).add(new Period(gap.from(), job.firstBuildAfter(gap.until())));
         }
     }
@@ -158,6 +212,7 @@ final class Gaps {
                         new Period(at, at),
                         StateRules.WITHDRAWN,
                         job.shared == null || job.footprint().upsertsSharedOutputs(),
+                        false,
                         use.rereadAfter(at),
                         job.acceptedAfter(at)));
     }

@@ -249,9 +249,21 @@ public final class Job {
         return superseded() && input != null && input.followsSharedBookmark();
     }
 
+    /** Returns whether a regular run of it applies the changes of an input. */
+    boolean applies(Footprint.@Nullable Input input) {
+        return input == null || !(leavesToLatest(input) || input.affectsOnlyNewRows());
+    }
+
     /** Returns the first acceptance after a time, or {@link StateRules#OPEN}. */
     Instant acceptedAfter(Instant time) {
         return Objects.requireNonNullElse(accepted.ceiling(time), StateRules.OPEN);
+    }
+
+    /** Returns whether a regular run ended at a time. */
+    boolean builtAt(Instant time) {
+        return regular()
+                .flatMap(it -> it.periods().before(time).stream())
+                .anyMatch(it -> it.until().equals(time));
     }
 
     boolean ranDuring(Period period) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,8 @@ public final class JobGraph {
     private final Map<List<String>, List<Job>> workflows;
     private final Map<Job, Integer> order = new LinkedHashMap<>();
 
+    private final Map<Job, Set<Job>> appenders = new HashMap<>();
+
     JobGraph(List<Job> jobs) {
         writes = new Writes(jobs);
         jobs.stream().filter(it -> it.replaced).forEach(it -> partlyReplaced.add(it.workflowKey()));
@@ -62,6 +65,27 @@ public final class JobGraph {
                         .toList();
         Set<Job> visited = new HashSet<>();
         jobs.forEach(it -> sort(it, visited));
+        jobs.stream()
+                .filter(it -> !it.past && it.footprint().appends())
+                .forEach(it -> addAppender(it, it));
+    }
+
+    private void addAppender(Job appender, Job reader) {
+        for (Edge edge : edges(reader)) {
+            Footprint.Input input = edge.input();
+            if (input != null
+                    && input.byChange()
+                    && appenders
+                            .computeIfAbsent(edge.writer(), _ -> new LinkedHashSet<>())
+                            .add(appender)) {
+                addAppender(appender, edge.writer());
+            }
+        }
+    }
+
+    /** Returns the jobs that append every row that a job writes again, directly or not. */
+    public Set<Job> appendersOf(Job job) {
+        return appenders.getOrDefault(job, Set.of());
     }
 
     private void connect(Job job) {
@@ -69,8 +93,7 @@ public final class JobGraph {
         for (Footprint.Input input : job.footprint().inputs()) {
             List<Writes.Write> feeding = writes.feeding(input);
             feeding.forEach(it -> edge(job, input, it).ifPresent(all::add));
-            if (feeding.stream()
-                    .noneMatch(it -> it.job().equals(job) || job.leavesToLatest(input))) {
+            if (job.applies(input) && feeding.stream().noneMatch(it -> it.job().equals(job))) {
                 external.computeIfAbsent(job, _ -> new ArrayList<>()).add(input);
             }
         }

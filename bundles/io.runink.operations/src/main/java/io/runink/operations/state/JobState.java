@@ -50,6 +50,11 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         return cause != Cause.NONE && cause != Cause.ROWS_MISSING && cause != Cause.UNCORRECTABLE;
     }
 
+    /** Returns whether a user can accept its missed rows. */
+    public boolean acceptable() {
+        return missed.stream().anyMatch(it -> !it.imminent());
+    }
+
     /** Returns whether the job must run even if no other does. */
     public boolean due() {
         return pending() && cause != Cause.UPSTREAM && cause != Cause.UPSTREAM_MISSING;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The only definition of the states of datasets. Has no side effects. */
@@ -175,7 +176,7 @@ final class StateRules {
     private Optional<JobState> repaired(Job job) {
         Instant read = job.read();
         return graph.edges(job).stream()
-                .filter(it -> it.input() != null && !job.leavesToLatest(it.input()))
+                .filter(it -> it.input() != null && job.applies(it.input()))
                 .filter(edge ->
                         gaps.of(edge).stream().anyMatch(it -> repairedAfter(read, edge, it)))
                 .findFirst()
@@ -195,8 +196,8 @@ final class StateRules {
         return graph.edges(job).stream()
                 .filter(it ->
                         (!it.frozen() && it.changed().isAfter(read))
-                                || arrivedAfter(read, arrival(job, it)))
-                .filter(it -> !job.leavesToLatest(it.input()))
+                                || arrivedAfter(read, arrival(job, it, JobState::pending)))
+                .filter(it -> job.applies(it.input()))
                 .map(it -> it.subject() + (it.input() == null ? " has run again" : " has changed"))
                 .findFirst()
                 .or(() ->
@@ -219,16 +220,16 @@ final class StateRules {
     }
 
     /** Returns when the rows of a past partition's own period last reached one of its inputs. */
-    private Instant arrival(Job job, JobGraph.Edge edge) {
+    private Instant arrival(Job job, JobGraph.Edge edge, Predicate<JobState> lacking) {
         Footprint.Input input = edge.input();
         return job.past
                         && input != null
                         && job.footprint().selectsPeriod(input)
-                        && !job.leavesToLatest(input)
+                        && job.applies(input)
                 ? new Arrivals(
                                 graph,
                                 gaps,
-                                it -> states.getOrDefault(it, JobState.CURRENT).pending(),
+                                it -> lacking.test(states.getOrDefault(it, JobState.CURRENT)),
                                 job.footprint())
                         .of(edge)
                 : RunGroup.NEVER;
@@ -304,7 +305,9 @@ final class StateRules {
         List<JobState> found = new ArrayList<>();
         for (JobGraph.Edge edge : graph.edges(job)) {
             JobState latest = states.getOrDefault(edge.writer().representative(), JobState.CURRENT);
-            boolean awaited = latest.cause() != Cause.NONE && arrival(job, edge).equals(OPEN);
+            boolean awaited =
+                    latest.cause() != Cause.NONE
+                            && arrival(job, edge, it -> it.cause() != Cause.NONE).equals(OPEN);
             JobState other =
                     awaited ? latest : states.getOrDefault(edge.writer(), JobState.CURRENT);
             if (other.cause() != Cause.NONE

@@ -59,7 +59,7 @@ public record StateSnapshot(
                                         state.state(),
                                         state.reason(),
                                         state.pending(),
-                                        !state.missed().isEmpty(),
+                                        state.acceptable(),
                                         job.activity() == Job.Activity.RUNNING,
                                         built.map(EndedRun::run).orElse(null),
                                         built.map(EndedRun::until).orElse(null)));

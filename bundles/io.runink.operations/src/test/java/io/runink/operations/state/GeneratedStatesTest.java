@@ -68,11 +68,18 @@ final class GeneratedStatesTest {
 
         private Shape shape() {
             boolean joins = random.nextInt(3) == 0;
+            // Following the changes of a table that every run replaces would duplicate by design.
+            Reads reads =
+                    random.nextBoolean()
+                                    && readers.stream()
+                                            .noneMatch(it -> it.shape.reads() == Reads.ALL)
+                            ? Reads.CHANGED
+                            : Reads.NEW;
             return switch (random.nextInt(4)) {
                 case 0 -> new Shape(Reads.ALL, WriteEffect.REPLACE, false, joins);
                 case 1 -> new Shape(Reads.DAY, WriteEffect.REPLACE_PART, true, joins);
-                case 2 -> new Shape(Reads.NEW, WriteEffect.UPSERT, random.nextBoolean(), joins);
-                default -> new Shape(Reads.NEW, WriteEffect.APPEND, random.nextBoolean(), joins);
+                case 2 -> new Shape(reads, WriteEffect.UPSERT, random.nextBoolean(), joins);
+                default -> new Shape(reads, WriteEffect.APPEND, random.nextBoolean(), joins);
             };
         }
 
@@ -166,9 +173,13 @@ final class GeneratedStatesTest {
             String partition = job.definition().partition();
             boolean again = state.cause() == JobState.Cause.REPAIR_BEHIND_BOOKMARK;
             events.add("refresh " + it.name + " " + partition + " " + state.cause());
-            if (!state.due() || (again && it.shape.writes() == WriteEffect.APPEND)) {
+            boolean duplicates = again && it.shape.writes() == WriteEffect.APPEND;
+            if (state.acceptable() && (!state.due() || (duplicates && random.nextBoolean()))) {
                 it.correctAndAccept();
             } else {
+                if (duplicates) {
+                    it.empty();
+                }
                 assertThat(job.superseded()).as("%s", events).isFalse();
                 it.run(partition.isEmpty() ? 0 : LocalDate.parse(partition).getDayOfMonth(), again);
             }

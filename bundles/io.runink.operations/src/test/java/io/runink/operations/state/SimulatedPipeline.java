@@ -28,6 +28,7 @@ final class SimulatedPipeline {
     enum Reads {
         ALL,
         NEW,
+        CHANGED,
         DAY
     }
 
@@ -44,6 +45,9 @@ final class SimulatedPipeline {
     private final Supplier<Instant> clock;
     private int bookmark;
 
+    /** The rows that were written since the only reader last ran. */
+    private final List<Integer> changed = new ArrayList<>();
+
     SimulatedPipeline(
             String name,
             Shape shape,
@@ -58,15 +62,18 @@ final class SimulatedPipeline {
     }
 
     void run(int day, boolean again) {
+        SimulatedPipeline from = Objects.requireNonNull(source);
         List<Integer> read =
-                Objects.requireNonNull(source).rows.stream()
-                        .filter(it ->
-                                switch (shape.reads()) {
-                                    case ALL -> true;
-                                    case NEW -> again || it > bookmark;
-                                    case DAY -> it / ROWS_PER_DAY == day;
-                                })
-                        .toList();
+                (shape.reads() == Reads.CHANGED && !again ? from.changed : from.rows)
+                        .stream()
+                                .filter(it ->
+                                        switch (shape.reads()) {
+                                            case ALL, CHANGED -> true;
+                                            case NEW -> again || it > bookmark;
+                                            case DAY -> it / ROWS_PER_DAY == day;
+                                        })
+                                .toList();
+        from.changed.clear();
         bookmark = read.stream().reduce(bookmark, Math::max);
         if (shape.writes().replaces()) {
             rows.removeIf(it -> shape.reads() == Reads.ALL || it / ROWS_PER_DAY == day);
@@ -76,13 +83,23 @@ final class SimulatedPipeline {
 
     /** Corrects the rows behind the bookmark, as a user does before accepting them. */
     void correctAndAccept() {
-        rows.clear();
+        SimulatedPipeline from = Objects.requireNonNull(source);
+        empty();
         rows.addAll(
                 joined(
-                        Objects.requireNonNull(source).rows.stream()
-                                .filter(it -> it <= bookmark)
+                        from.rows.stream()
+                                .filter(it ->
+                                        shape.reads() == Reads.NEW
+                                                ? it <= bookmark
+                                                : !from.changed.contains(it))
                                 .toList()));
+        changed.addAll(rows);
         accepted.add(clock.get());
+    }
+
+    void empty() {
+        rows.clear();
+        changed.clear();
     }
 
     /** Returns the rows of a rebuild from the loaded data. */
@@ -100,8 +117,13 @@ final class SimulatedPipeline {
     Instant write(int day, List<Integer> written, boolean again, @Nullable Instant rejected) {
         if (shape.writes() == WriteEffect.UPSERT) {
             rows.removeAll(written);
+            written = written.stream().distinct().toList();
         }
         rows.addAll(written);
+        if (shape.writes() != WriteEffect.APPEND) {
+            changed.removeAll(written);
+        }
+        changed.addAll(written);
         Instant from = clock.get();
         Instant until = clock.get();
         Bindings bindings =
@@ -130,20 +152,17 @@ final class SimulatedPipeline {
     }
 
     Footprint footprint(String partition) {
-        boolean incremental = shape.reads() == Reads.NEW;
+        boolean incremental = shape.reads() == Reads.NEW || shape.reads() == Reads.CHANGED;
         List<Footprint.Input> inputs = new ArrayList<>();
         if (source != null) {
-            inputs.add(
-                    source.asInput(
-                            incremental, shape.reads() == Reads.DAY, Footprint.Reference.NONE));
+            inputs.add(source.asInput(shape.reads(), Footprint.Reference.NONE));
         }
         if (shape.joins()) {
             Footprint.Reference kind =
                     shape.writes() == WriteEffect.UPSERT
                             ? Footprint.Reference.CORRECTABLE
                             : Footprint.Reference.UNCORRECTABLE;
-            inputs.add(
-                    reference.asInput(false, false, incremental ? kind : Footprint.Reference.NONE));
+            inputs.add(reference.asInput(Reads.ALL, incremental ? kind : Footprint.Reference.NONE));
         }
         return new Footprint(
                 inputs,
@@ -156,15 +175,20 @@ final class SimulatedPipeline {
                 partition.isEmpty() ? "" : partition + "T23");
     }
 
-    private Footprint.Input asInput(boolean incremental, boolean byDay, Footprint.Reference kind) {
+    private Footprint.Input asInput(Reads reads, Footprint.Reference kind) {
         SortedMap<String, List<String>> options =
-                new TreeMap<>(incremental ? Map.of("since", List.of("id")) : Map.of());
+                new TreeMap<>(
+                        switch (reads) {
+                            case NEW -> Map.of("since", List.of("id"), "lag", List.of("1s"));
+                            case CHANGED -> Map.of("since", List.of("id"));
+                            default -> Map.of();
+                        });
         return new Footprint.Input(
                 new Node.Source(name, uri(), "Item", true, options),
                 uri(),
                 false,
-                incremental,
-                byDay,
+                !options.isEmpty(),
+                reads == Reads.DAY,
                 kind);
     }
 
