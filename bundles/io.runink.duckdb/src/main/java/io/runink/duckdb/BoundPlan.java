@@ -1,5 +1,6 @@
 package io.runink.duckdb;
 
+import io.runink.api.contract.Field;
 import io.runink.api.error.RuninkException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -46,6 +48,10 @@ record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise, boolean nes
                     "\"name\":\"(now|today|age|(get_)?current_\\w+|transaction_timestamp"
                             + "|txid_current|setseed|stats)\"");
 
+    /** The operators, functions and constants of a plan, except nulls. */
+    private static final Pattern MEANING =
+            Pattern.compile("\"(type\":\"LOGICAL_\\w+|name\":\"[^\"]*|is_null\":false,[^}]*)");
+
     private static final Set<List<String>> ROW_WISE =
             Set.of(
                     List.of("LOGICAL_PROJECTION", "LOGICAL_GET"),
@@ -75,9 +81,14 @@ record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise, boolean nes
     /**
      * Removes the columns that only a subquery selects, as {@code SELECT *} does.
      *
+     * @param tables the columns of each table
      * @param setup creates the query's tables and variables
      */
-    BoundPlan pruned(String sql, long memoryBytes, Consumer<DuckDatabase> setup) {
+    BoundPlan pruned(
+            String sql,
+            Map<String, List<Field>> tables,
+            long memoryBytes,
+            Consumer<DuckDatabase> setup) {
         if (!nested) {
             return this;
         }
@@ -90,11 +101,22 @@ record BoundPlan(Map<String, Set<Integer>> columns, boolean rowWise, boolean nes
             }
             columns.forEach((table, bound) ->
                     fewer.computeIfAbsent(table, _ -> new HashSet<>(bound)).retainAll(bound));
-            return new BoundPlan(fewer, rowWise, nested);
+            List<String> before = meaning(duck, sql);
+            tables.forEach((name, fields) -> {
+                Set<Integer> stored = fewer.getOrDefault(name, Set.of());
+                duck.drop(name);
+                duck.create(name, fields, it -> stored.isEmpty() ? it == 0 : stored.contains(it));
+            });
+            // The binder folds a function of an omitted column, so that unnest can lose all rows.
+            return meaning(duck, sql).equals(before) ? new BoundPlan(fewer, rowWise, nested) : this;
         } catch (RuninkException e) {
             // The query then runs with the columns that it selects.
             return this;
         }
+    }
+
+    private static List<String> meaning(DuckDatabase duck, String sql) {
+        return MEANING.matcher(duck.plan(sql)).results().map(MatchResult::group).toList();
     }
 
     private static boolean dynamic(DuckDatabase duck, String sql) {

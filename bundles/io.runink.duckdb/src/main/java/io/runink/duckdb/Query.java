@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -98,9 +99,9 @@ public final class Query implements AutoCloseable {
                                         .formatted(prefix + it.name(), it.sqlType()));
         Consumer<DuckDatabase> variables =
                 in -> values.values().forEach(it -> in.define(prefix + it.name(), it.text()));
-        Consumer<DuckDatabase> setup =
-                variables.andThen(
-                        in -> names.forEach((name, input) -> in.create(name, inputs.get(input))));
+        Map<String, List<Field>> declared = new TreeMap<>();
+        names.forEach((name, input) -> declared.put(name, inputs.get(input)));
+        Consumer<DuckDatabase> setup = variables.andThen(in -> declared.forEach(in::create));
         DuckDatabase duck =
                 DuckDatabase.open(new Limits(memoryBytes, threads, spill.directory().orElse(null)));
         boolean done = false;
@@ -108,7 +109,7 @@ public final class Query implements AutoCloseable {
             setup.accept(duck);
             duck.select(sql).close();
             Optional<BoundPlan> plan =
-                    BoundPlan.of(duck, sql).map(it -> it.pruned(sql, memoryBytes, setup));
+                    BoundPlan.of(duck, sql).map(it -> it.pruned(sql, declared, memoryBytes, setup));
             if (plan.isPresent()) {
                 names.keySet().forEach(duck::drop);
             } else {

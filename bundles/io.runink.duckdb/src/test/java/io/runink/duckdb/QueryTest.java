@@ -216,6 +216,11 @@ final class QueryTest {
             delimiter = '|',
             value = {
                 "SELECT sum(tie) AS id FROM t | 3 | false",
+                "SELECT max(id) AS id FROM (SELECT id, struct_pack(note) FROM t) | 2 | true",
+                "SELECT count(*) AS id FROM"
+                        + " (SELECT unnest(from_json(note, '{\"a\":\"int\"}')) FROM t) | 3 | true",
+                "SELECT sum(id) AS id FROM (FROM t WHERE tie > 1) JOIN (FROM input) USING (id)"
+                        + " | 2 | false",
                 "SELECT sum(id) AS id FROM (FROM t WHERE tie > 1) | 2 | false",
                 "WITH a AS (FROM t) SELECT sum(tie) AS id FROM a | 3 | false",
                 "SELECT count(*) AS id FROM (FROM t UNION ALL FROM input) | 6 | false",

@@ -7,13 +7,16 @@ import java.util.HexFormat;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the digest of an output in the background. A Parquet sink writes a row group at once,
- * and all slices before it would wait while that is digested. Only one thread may call it, which
- * must not belong to the common pool.
+ * and all slices before it would wait while that is digested. Only one thread may call it.
  */
 public final class OutputDigest {
 
@@ -25,10 +28,22 @@ public final class OutputDigest {
     /** Smaller outputs are digested faster than a thread starts. */
     private static final long DIRECT_BYTES = 4 << 20;
 
+    private static final long IDLE_MILLIS = 200;
+
     private final MessageDigest sha256 = Sha256.create();
 
     /** The references are soft, so that the blocks do not take memory that a sink needs. */
     private final Queue<SoftReference<byte[]>> spare = new ConcurrentLinkedQueue<>();
+
+    /** Its thread also ends when it is idle, because a failed output is never finished. */
+    private final ExecutorService thread =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    IDLE_MILLIS,
+                    TimeUnit.MILLISECONDS,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform().daemon().name("runink-digest").factory());
 
     private CompletableFuture<Void> last = CompletableFuture.allOf();
     private long bytes;
@@ -51,12 +66,13 @@ public final class OutputDigest {
         System.arraycopy(from, offset, block, 0, length);
         WAITING.acquireUninterruptibly();
         last =
-                last.thenRunAsync(
-                                () -> {
-                                    sha256.update(block, 0, length);
-                                    spare.add(new SoftReference<>(block));
-                                })
-                        .whenComplete((_, _) -> WAITING.release());
+                CompletableFuture.runAsync(
+                        () -> {
+                            sha256.update(block, 0, length);
+                            WAITING.release();
+                            spare.add(new SoftReference<>(block));
+                        },
+                        thread);
     }
 
     /**
@@ -79,6 +95,7 @@ public final class OutputDigest {
     /** Returns the SHA-256 in hexadecimal. Call once, at the end. */
     public String finish() {
         last.join();
+        thread.shutdown();
         return HexFormat.of().formatHex(sha256.digest());
     }
 }

@@ -13,11 +13,15 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.error.RuninkException;
+import io.runink.spi.connector.SourceColumns;
 import io.runink.tck.ConnectorSuite;
+import java.io.ByteArrayInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,7 +31,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -199,5 +205,38 @@ final class ParquetReaderTest {
         byte[] bytes = suite().write(text(), column(List.of("x".repeat(200_000))));
         assertThatThrownBy(() -> suite("page-bytes", "65536").read(text(), bytes))
                 .hasMessageStartingWith("RNK-PARQUET-004");
+    }
+
+    /** Only a local file has its pages loaded in parallel. */
+    @Test
+    void aLocalFileHasTheRowsAndErrorsOfAStream() throws Exception {
+        byte[] valid;
+        try (DuckFile duck =
+                new DuckFile(folder, suite().write(ALL, rows(1, 14_000, Integer.MAX_VALUE)))) {
+            valid = duck.copy("COMPRESSION snappy, ROW_GROUP_SIZE 6144");
+        }
+        Random random = new Random(1);
+        List<Object> outcomes = new ArrayList<>();
+        for (int trial = 0; trial < 8; trial++) {
+            byte[] bytes = valid.clone();
+            int at = random.nextInt(bytes.length / 2);
+            Arrays.fill(bytes, at, at + 20_000 * trial, (byte) 0x7F);
+            try (InputStream local =
+                    new FileInputStream(Files.write(folder.resolve("local"), bytes).toFile())) {
+                outcomes.add(outcome(local));
+            }
+            assertThat(outcomes.getLast()).isEqualTo(outcome(new ByteArrayInputStream(bytes)));
+        }
+        assertThat(outcomes.getFirst()).isInstanceOf(List.class);
+        assertThat(outcomes).hasAtLeastOneElementOfType(String.class);
+    }
+
+    /** Returns the rows, or the text of the error. */
+    private static Object outcome(InputStream file) throws IOException {
+        try {
+            return Reading.of(ALL, file, 4096, Map.of(), SourceColumns.of(ALL)).rows;
+        } catch (RuninkException e) {
+            return e.problems().getFirst().text();
+        }
     }
 }

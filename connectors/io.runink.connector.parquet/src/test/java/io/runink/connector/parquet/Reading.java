@@ -11,6 +11,7 @@ import io.runink.spi.contract.ValueText;
 import io.runink.spi.secret.Secrets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,10 +61,20 @@ final class Reading implements RowBatch {
             Map<String, List<String>> options,
             SourceColumns columns)
             throws IOException {
+        return of(contract, new ByteArrayInputStream(file), capacity, options, columns);
+    }
+
+    static Reading of(
+            Contract contract,
+            InputStream file,
+            int capacity,
+            Map<String, List<String>> options,
+            SourceColumns columns)
+            throws IOException {
         SourceContext context =
                 new SourceContext(
                         "sample",
-                        new ByteArrayInputStream(file),
+                        file,
                         contract,
                         Map.of("page-bytes", "8000000"),
                         Secrets.NONE,

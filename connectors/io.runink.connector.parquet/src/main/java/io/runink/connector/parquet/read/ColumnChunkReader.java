@@ -76,6 +76,8 @@ final class ColumnChunkReader {
         }
         end = Math.min(position + length + SLACK_BYTES, pages.size());
         dictionary = null;
+        pages.reserve(-dictionaryBytes);
+        dictionaryBytes = 0;
         leftInChunk = chunk.getNum_values();
         leftInPage = 0;
         chunkBytes = chunk.getTotal_uncompressed_size();

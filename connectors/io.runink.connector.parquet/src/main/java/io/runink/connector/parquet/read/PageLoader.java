@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinTask;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.parquet.format.CompressionCodec;
@@ -22,33 +22,28 @@ final class PageLoader {
     /** This limits each of a helper's two buffers. DuckDB's chunks of numbers have up to 1 MB. */
     static final int SHARED_CHUNK_MAX = 2 << 20;
 
-    /** The reader's own decoding takes as long as about three threads need for its pages. */
-    private static final int HELPERS_MAX = 3;
+    /**
+     * One for every 64 MiB of heap, because their buffers are not charged. More than three would
+     * only wait for the reader's own decoding.
+     */
+    private static final int HELPERS_MAX = Math.clamp(Runtime.getRuntime().maxMemory() >> 26, 0, 3);
 
     private final FileInput input;
     private final MetadataReader metadata;
     private final PageDecompressor decompressor = new PageDecompressor();
-    private final long most;
-
-    /** The buffers of a helper are not charged, so that the limit does not depend on the CPUs. */
-    private final boolean helper;
-
+    private final Budget budget;
     private final List<PageLoader> helpers = new ArrayList<>();
     private byte[] stored = new byte[0];
     private byte[] shared = new byte[0];
-    private final AtomicLong used;
 
     PageLoader(FileInput input, String uri, long most) {
-        this(input, new MetadataReader(input, uri), most, new AtomicLong(), false);
+        this(input, new MetadataReader(input, uri), new Budget(most));
     }
 
-    private PageLoader(
-            FileInput input, MetadataReader metadata, long most, AtomicLong used, boolean helper) {
+    private PageLoader(FileInput input, MetadataReader metadata, Budget budget) {
         this.input = input;
         this.metadata = metadata;
-        this.used = used;
-        this.helper = helper;
-        this.most = most;
+        this.budget = budget;
     }
 
     /** Returns the size of the file. */
@@ -73,7 +68,7 @@ final class PageLoader {
             return;
         }
         while (helpers.size() < count) {
-            helpers.add(new PageLoader(input, metadata, most, used, true));
+            helpers.add(new PageLoader(input, metadata, budget));
         }
         ForkJoinTask.invokeAll(
                 Stream.concat(Stream.of(this), helpers.stream().limit(count))
@@ -90,7 +85,7 @@ final class PageLoader {
     /** Reads a page that is valid until the next call of this method. */
     PageInput readBriefly(CompressionCodec codec, PageHeader header, long position)
             throws IOException {
-        shared = fitting(shared, header.getUncompressed_page_size(), !helper);
+        shared = fitting(shared, header.getUncompressed_page_size(), budget::dictionary);
         shared = read(codec, header, position, 0, shared);
         return new PageInput(shared, 0, header.getUncompressed_page_size());
     }
@@ -107,10 +102,10 @@ final class PageLoader {
             throws IOException {
         int size = header.getCompressed_page_size();
         int length = header.getUncompressed_page_size();
-        byte[] page = fitting(into, length, true);
+        byte[] page = fitting(into, length, it -> reserve(it - into.length));
         int count = size;
         if (codec != CompressionCodec.UNCOMPRESSED) {
-            stored = fitting(stored, size, !helper);
+            stored = fitting(stored, size, budget::compressed);
             load(header, position, stored);
             System.arraycopy(stored, 0, page, 0, plain);
             count = plain;
@@ -137,24 +132,49 @@ final class PageLoader {
         }
     }
 
-    private byte[] fitting(byte[] array, int length, boolean charged) {
+    private static byte[] fitting(byte[] array, int length, LongConsumer charge) {
         long needed = (long) length + Long.BYTES;
         if (array.length >= needed) {
             return array;
         }
-        if (charged || length > SHARED_CHUNK_MAX) {
-            reserve(needed - array.length);
-        }
+        charge.accept(needed);
         return new byte[(int) needed];
     }
 
     /** Charges memory to the budget; a negative amount returns it. */
     void reserve(long bytes) {
-        if (used.addAndGet(bytes) > most) {
-            throw ParquetError.TOO_LARGE.exception(
-                    "the loaded pages exceed " + most + " bytes in total",
-                    "raise the slice's memory, or 'page-bytes' if it is set, or write smaller row"
-                            + " groups");
+        budget.reserve(bytes);
+    }
+
+    /** Only the largest buffer of each kind counts, so the limit does not depend on the threads. */
+    private static final class Budget {
+        private final long most;
+        private long used;
+        private long compressed;
+        private long dictionary;
+
+        Budget(long most) {
+            this.most = most;
+        }
+
+        synchronized void compressed(long bytes) {
+            reserve(Math.max(0, bytes - compressed));
+            compressed = Math.max(compressed, bytes);
+        }
+
+        synchronized void dictionary(long bytes) {
+            reserve(Math.max(0, bytes - dictionary));
+            dictionary = Math.max(dictionary, bytes);
+        }
+
+        synchronized void reserve(long bytes) {
+            if (used + bytes > most) {
+                throw ParquetError.TOO_LARGE.exception(
+                        "the loaded pages exceed " + most + " bytes in total",
+                        "raise the slice's memory, or 'page-bytes' if it is set, or write smaller"
+                                + " row groups");
+            }
+            used += bytes;
         }
     }
 }
