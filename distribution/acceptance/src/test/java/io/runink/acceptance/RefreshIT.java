@@ -446,4 +446,17 @@ final class RefreshIT {
                 .doesNotContain("2,5");
         assertThat(herd.states().values()).containsOnly("current");
     }
+
+    @Test
+    void anEditedFileIsAppendedAgainOnlyWithConsent() throws IOException {
+        runi.write("inbox/a.csv", "id,amount\n1,5\n");
+        herd.json(
+                "run",
+                "--scenario",
+                feature("log", copy("Log", "inbox/*.csv\", since=\"modified", "log/")));
+        runi.write("inbox/a.csv", "id,amount\n1,50\n");
+
+        assertThat(herd.run("refresh").exits(4).out()).contains("may append the same rows");
+        assertThat(folder.resolve("log").toFile().list()).hasSize(1);
+    }
 }

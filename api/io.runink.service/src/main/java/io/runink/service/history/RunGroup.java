@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param partial when a run that did not complete may last have changed something
  * @param first when the first completed run began to read
  * @param rereads the spans of the completed runs that read all rows of their incremental sources
+ * @param rewinds likewise, but also those that read the rows from a given value
+ * @param failures the spans of the failed runs
  * @param periods the spans of all completed runs. For a replay, a period begins when its rows were
  *     rejected
  * @param scheduled whether a schedule has started any of the runs
@@ -41,6 +43,8 @@ public record RunGroup(
         Instant partial,
         Instant first,
         Timeline rereads,
+        Timeline rewinds,
+        Timeline failures,
         Timeline periods,
         boolean scheduled) {
 
@@ -66,6 +70,8 @@ public record RunGroup(
                 Map.of(),
                 NEVER,
                 NEVER,
+                Timeline.EMPTY,
+                Timeline.EMPTY,
                 Timeline.EMPTY,
                 Timeline.EMPTY,
                 false);
@@ -97,6 +103,8 @@ public record RunGroup(
                             effects ? later(partial, ended.until()) : partial,
                             first,
                             rereads,
+                            rewinds,
+                            failures.with(new Period(ended.from(), ended.until())),
                             periods,
                             bySchedule)
                     : this;
@@ -124,8 +132,16 @@ public record RunGroup(
                 partial,
                 completed == null || ended.from().isBefore(first) ? ended.from() : first,
                 restart ? rereads.with(period) : rereads,
+                goesBack(origin) ? rewinds.with(period) : rewinds,
+                failures,
                 periods.with(period),
                 bySchedule);
+    }
+
+    /** Returns whether a run reads rows behind its bookmarks. Reserved keys begin with a slash. */
+    public static boolean goesBack(RunOrigin origin) {
+        return BookmarkMode.of(origin.again()).kind() == BookmarkMode.Kind.RESTART
+                || origin.again().keySet().stream().anyMatch(it -> !it.startsWith("/"));
     }
 
     private static boolean changesRows(RunReport.Output output) {

@@ -1,7 +1,6 @@
 package io.runink.operations.refresh;
 
 import io.runink.api.deploy.Deployed;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
@@ -10,9 +9,9 @@ import io.runink.api.workflow.WorkflowRules;
 import io.runink.operations.state.Footprint;
 import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
-import io.runink.operations.state.MissedRows;
 import io.runink.operations.state.StateSnapshot;
 import io.runink.service.history.RunDefinition;
+import io.runink.service.history.RunGroup;
 import io.runink.service.history.WriteEffect;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +67,7 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
 
     /** Returns the rerun of a job, and of those of the other due jobs that share its workflow. */
     static Rerun of(Job job, Collection<Job> due, StateSnapshot snapshot) {
-        if (snapshot.state(job).cause() == JobState.Cause.REPAIR_BEHIND_BOOKMARK) {
+        if (snapshot.state(job).needsReread()) {
             return new Rerun(Method.REREAD, List.of(job), List.of(job));
         }
         List<Job> members = snapshot.graph().workflowOf(job);
@@ -160,7 +159,8 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
         }
         if (job.mayHaveRun()
                 && (!readsOnlyNewRows(job)
-                        || snapshot.state(job).missed().stream().anyMatch(MissedRows::imminent))) {
+                        || snapshot.state(job).imminent()
+                        || snapshot.graph().mayReceiveAgain(job))) {
             String unless = method == Method.REREAD ? ", unless you have emptied it" : "";
             footprint.outputs().stream()
                     .filter(it -> it.effect() == WriteEffect.APPEND)
@@ -171,6 +171,34 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                                             + "' again"
                                             + unless));
         }
+        if (job.mayHaveRun()
+                && footprint.inputs().stream().anyMatch(Footprint.Input::onlyNewRows)) {
+            footprint.outputs().stream()
+                    .filter(it -> it.effect().replaces())
+                    .forEach(it ->
+                            cautions.add(
+                                    "it would replace '"
+                                            + it.uri()
+                                            + "' with other rows of its source"));
+        }
+        cautions.addAll(mixedPartitions(job));
+        if (job.deployed().filter(Deployed::paused).isPresent()) {
+            cautions.add("its deployment is paused");
+        }
+        WorkflowStep step = footprint.step();
+        if ((method == Method.RUN || method == Method.REREAD)
+                && step != null
+                && !step.needs().isEmpty()) {
+            cautions.add("it runs without the conditions and approvals of its workflow");
+        }
+        triggers(job, snapshot).forEach(cautions::add);
+        rewrites(job, snapshot).forEach(cautions::add);
+        return String.join(", and ", cautions);
+    }
+
+    private List<String> mixedPartitions(Job job) {
+        List<String> cautions = new ArrayList<>();
+        Footprint footprint = job.footprint();
         // A reread combines the rows of all partitions with the inputs of this one.
         if (job.past()
                 || (method == Method.REREAD
@@ -198,18 +226,7 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                         || footprint.inputs().stream().anyMatch(Footprint.Input::partitioned))) {
             cautions.add("it would read the new rows of later partitions");
         }
-        if (job.deployed().filter(Deployed::paused).isPresent()) {
-            cautions.add("its deployment is paused");
-        }
-        WorkflowStep step = footprint.step();
-        if ((method == Method.RUN || method == Method.REREAD)
-                && step != null
-                && !step.needs().isEmpty()) {
-            cautions.add("it runs without the conditions and approvals of its workflow");
-        }
-        triggers(job, snapshot).forEach(cautions::add);
-        rewrites(job, snapshot).forEach(cautions::add);
-        return String.join(", and ", cautions);
+        return cautions;
     }
 
     /**
@@ -250,22 +267,13 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                 method == Method.REREAD
                         || (method == Method.CONTINUE_WORKFLOW
                                 && job.workflow()
-                                        .map(it -> it.launch().origin().again())
-                                        .filter(it ->
-                                                BookmarkMode.of(it).kind()
-                                                                == BookmarkMode.Kind.RESTART
-                                                        || it.keySet().stream()
-                                                                .anyMatch(key ->
-                                                                        !key.startsWith("/")))
+                                        .filter(it -> RunGroup.goesBack(it.launch().origin()))
                                         .isPresent());
         // A manual run with other datasets advances no bookmark.
         boolean bookmarked =
                 job.deployed().isPresent() || job.definition().bindings().replaced().isEmpty();
-        List<Footprint.Input> inputs = job.footprint().inputs();
-        return !rewinds
-                && bookmarked
-                && !inputs.isEmpty()
-                && inputs.stream().allMatch(Footprint.Input::incremental);
+
+        return !rewinds && bookmarked && job.footprint().readsOnlyNewRows();
     }
 
     /** Returns whether the user has named every scenario that has a caution. */

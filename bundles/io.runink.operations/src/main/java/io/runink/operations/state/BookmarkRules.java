@@ -1,6 +1,7 @@
 package io.runink.operations.state;
 
 import io.runink.service.history.RunGroup.Period;
+import io.runink.service.history.WriteEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
     /** Returns the rows that the reader has missed because of a gap that has ended, if any. */
     Optional<MissedRows> repaired(Period gap) {
         if (gap.until().equals(StateRules.OPEN)
-                || !(input.byWatermark() || input.reference() != Footprint.Reference.NONE)) {
+                || !(passesOldRows() || input.reference() != Footprint.Reference.NONE)) {
             return Optional.empty();
         }
         BookmarkUse use = use();
@@ -50,7 +51,7 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
         boolean imminent = read.equals(StateRules.OPEN);
         String reason =
                 imminent
-                        ? " may have rewritten rows, which the next run would append again"
+                        ? " may have rewritten rows, which it has already read"
                         : " may have rewritten rows, which a run has appended again";
         return new MissedRows(
                 rewrite,
@@ -82,6 +83,15 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                 || input.partitioned()
                 || writer.definition().partition().isEmpty()
                 || reader.footprint().overlaps(writer.footprint());
+    }
+
+    /** An upsert keeps the generated value of a row that it corrects; an insert gets a new one. */
+    private boolean passesOldRows() {
+        Footprint writer = edge.writer().footprint();
+        return input.byWatermark()
+                && (writer.suppliesWatermark(input)
+                        || writer.outputs().stream()
+                                .anyMatch(it -> it.effect() == WriteEffect.UPSERT));
     }
 
     private BookmarkUse use() {

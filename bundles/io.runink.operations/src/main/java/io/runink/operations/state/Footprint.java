@@ -76,14 +76,33 @@ public record Footprint(
         boolean byWatermark() {
             return incremental
                     && source.options().containsKey(ConnectorDescriptor.SINCE)
-                    && !source.readsNewFiles()
+                    && !newFiles()
                     && (source.options().containsKey("lag")
                             || BY_COMMIT.stream().noneMatch(uri::startsWith));
         }
 
+        /** A database can also have a column named {@code modified}. */
+        boolean newFiles() {
+            return source.readsNewFiles()
+                    && (uri.contains(":///")
+                            || Stream.of("s3:", "sftp:", "http").anyMatch(uri::startsWith));
+        }
+
+        /** A program may return all rows in every run, although it can store a bookmark. */
+        public boolean onlyNewRows() {
+            return incremental
+                    && (source.options().containsKey(ConnectorDescriptor.SINCE)
+                            || uri.startsWith(SourceRoles.KAFKA));
+        }
+
+        /** Returns whether its runs fail after rows were rewritten, until one reads all rows. */
+        boolean refusesRewrites() {
+            return incremental && uri.startsWith("iceberg");
+        }
+
         /** Returns whether it reads a row again whenever that is written, even with old values. */
-        boolean byChange() {
-            return incremental && !byWatermark();
+        boolean byChange(Footprint writer) {
+            return incremental && !(byWatermark() && writer.suppliesWatermark(this));
         }
 
         /** Returns whether a change of it gives a regular run nothing to do. */
@@ -251,9 +270,7 @@ public record Footprint(
 
     /** Returns whether a second run with the same inputs adds to the effects of the first. */
     public boolean accumulates() {
-        return unsafeTask
-                || (appends()
-                        && (inputs.isEmpty() || !inputs.stream().allMatch(Input::incremental)));
+        return unsafeTask || (appends() && !readsOnlyNewRows());
     }
 
     /** A column that the database generates, such as the time of the insert, has no old values. */
@@ -291,6 +308,10 @@ public record Footprint(
     boolean selectsPeriod(Input input) {
         return input.ownBookmark()
                 || (stepUsesPartition && inputs.stream().noneMatch(Input::ownBookmark));
+    }
+
+    public boolean readsOnlyNewRows() {
+        return !inputs.isEmpty() && inputs.stream().allMatch(Input::onlyNewRows);
     }
 
     boolean appends() {

@@ -79,7 +79,7 @@ final class Gaps {
                 if (input.byWatermark() || passesOn(job, input)) {
                     late(edge).forEach(it -> followLate(rules, it));
                 }
-                if (input.byChange()) {
+                if (input.byChange(edge.writer().footprint())) {
                     List.copyOf(entry(rewritten, edge.writer()))
                             .forEach(it -> followRewrite(rules, it));
                 }
@@ -88,21 +88,20 @@ final class Gaps {
         }
         entry(gaps, job).addAll(entry(endedElsewhere, job));
         Instant first = job.shared == null ? job.firstRead() : job.shared.first();
-        rewrites(job).forEach(it -> entry(rewritten, job).add(new Period(first, it)));
+        Instant built = job.shared == null ? job.firstBuildAfter(first) : first;
+        rewrites(job)
+                .filter(built::isBefore)
+                .forEach(it -> entry(rewritten, job).add(new Period(first, it)));
     }
 
     /** The regular runs of a pipeline without partitions rewrite its rows by design. */
     private Stream<Instant> rewrites(Job job) {
         if (job.footprint().hasBookmark()) {
             return Stream.concat(
-                    job.regular().flatMap(it -> it.rereads().from(Instant.MIN)).map(Period::until),
+                    job.regular().flatMap(it -> it.rewinds().from(Instant.MIN)).map(Period::until),
                     missed(job).stream().filter(MissedRows::wasAccepted).map(MissedRows::accepted));
         }
         Stream<Instant> ends = entry(gaps, job).stream().map(Period::until);
-        // A replay rebuilds only the outputs that are replaced.
-        if (job.footprint().outputs().stream().noneMatch(it -> it.effect().replaces())) {
-            ends = ends.filter(job::builtAt);
-        }
         return job.definition().partition().isEmpty()
                 ? ends
                 : Stream.concat(
@@ -115,10 +114,14 @@ final class Gaps {
     private void followRewrite(BookmarkRules rules, Period rewrite) {
         Job job = rules.reader();
         BookmarkUse use = job.bookmarkUse();
-        if (rewrite.until().equals(StateRules.OPEN) || !use.ranDuring(rewrite)) {
+        if (rewrite.until().equals(StateRules.OPEN)
+                || !use.ranDuring(rewrite)
+                || !rewrote(rules.edge(), rewrite.until())) {
             return;
         }
-        if (job.footprint().appends()) {
+        // If such a source has been read since, nothing was rewritten.
+        boolean refused = rules.input().refusesRewrites() && use.last().isBefore(rewrite.until());
+        if (job.footprint().appends() || refused) {
             MissedRows rows = rules.duplicated(rewrite);
             Period gap = new Period(rewrite.until(), rows.gap().until());
             addMissed(job, rows, gap);
@@ -127,6 +130,14 @@ final class Gaps {
             entry(rewritten, job)
                     .add(new Period(rewrite.from(), use.firstBuildAfter(rewrite.until())));
         }
+    }
+
+    /** A replay rebuilds only the outputs that are replaced, and a run may change nothing. */
+    private static boolean rewrote(JobGraph.Edge edge, Instant end) {
+        Job writer = edge.writer();
+        return writer.accepted.contains(end)
+                || writer.shared != null
+                || (!edge.changed().isBefore(end) && (edge.replaced() || writer.builtAt(end)));
     }
 
     /** A gap in an input lasts in the outputs until a run has read the repaired rows. */
@@ -167,17 +178,22 @@ final class Gaps {
                 && !job.past;
     }
 
-    /** Rows are late if a past partition wrote them, or a run that ignored its bookmarks. */
+    /**
+     * Rows are late if a past partition wrote them, a run that went back, or one that followed a
+     * failure.
+     */
     private Set<Period> late(JobGraph.Edge edge) {
         Job writer = edge.writer();
         Set<Period> all = new HashSet<>(entry(late, writer));
-        Instant restarted = writer.restarted();
+        Instant restarted = writer.rewound();
         if (edge.changed().isAfter(restarted) && restarted.isAfter(RunGroup.NEVER)) {
             Instant first = writer.bookmarkUse().first();
             if (first.isBefore(restarted)) {
                 all.add(new Period(first, writer.firstBuildAfter(restarted)));
             }
         }
+        // A bookmark with a lag follows the clock, so it advances while no rows arrive.
+        writer.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
         if (writer.overtaken.isBefore(edge.changed())) {
             all.add(new Period(writer.overtaken, edge.changed()));
         }

@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -218,6 +220,29 @@ public final class Job {
                 .flatMap(it -> it.rereads().before(Instant.MAX).stream())
                 .map(Period::from)
                 .reduce(RunGroup.NEVER, RunGroup::later);
+    }
+
+    /** Returns when a completed run last read any rows behind its bookmarks. */
+    Instant rewound() {
+        return regular()
+                .flatMap(it -> it.rewinds().before(Instant.MAX).stream())
+                .map(Period::from)
+                .reduce(RunGroup.NEVER, RunGroup::later);
+    }
+
+    /** Returns the periods from a failure to the end of the next completed run. */
+    Stream<Period> outages() {
+        return regular()
+                .flatMap(it -> it.failures().from(Instant.MIN))
+                .map(Period::from)
+                .collect(
+                        Collectors.toMap(
+                                this::firstBuildAfter,
+                                it -> it,
+                                BinaryOperator.<Instant>minBy(Comparator.naturalOrder())))
+                .entrySet()
+                .stream()
+                .map(it -> new Period(it.getValue(), it.getKey()));
     }
 
     /** Returns what distinguishes the bookmarks of one scenario: parameters and sinks. */

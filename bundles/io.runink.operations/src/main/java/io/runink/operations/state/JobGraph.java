@@ -30,8 +30,14 @@ public final class JobGraph {
      * @param changed when the other job last changed that
      * @param frozen whether only repairs matter, because a past partition keeps the reference data
      *     of its time
+     * @param replaced whether the other job replaces what this one reads, wholly or in part
      */
-    record Edge(Job writer, Footprint.@Nullable Input input, Instant changed, boolean frozen) {
+    record Edge(
+            Job writer,
+            Footprint.@Nullable Input input,
+            Instant changed,
+            boolean frozen,
+            boolean replaced) {
 
         /** Names only what the reader declares, because the writer can belong to another herd. */
         String subject() {
@@ -74,13 +80,35 @@ public final class JobGraph {
         for (Edge edge : edges(reader)) {
             Footprint.Input input = edge.input();
             if (input != null
-                    && input.byChange()
+                    && input.byChange(edge.writer().footprint())
                     && appenders
                             .computeIfAbsent(edge.writer(), _ -> new LinkedHashSet<>())
                             .add(appender)) {
                 addAppender(appender, edge.writer());
             }
         }
+    }
+
+    /**
+     * Returns whether an incremental job may receive rows that it has read: from a file that a user
+     * has edited, or from a full load that has run again.
+     */
+    public boolean mayReceiveAgain(Job job) {
+        return job.footprint().inputs().stream()
+                        .anyMatch(it -> it.newFiles() && writes.feeding(it).isEmpty())
+                || edges(job).stream().anyMatch(it -> reloadedSince(job.read(), it));
+    }
+
+    private static boolean reloadedSince(Instant read, Edge edge) {
+        Job writer = edge.writer();
+        Footprint.Input input = edge.input();
+        return input != null
+                && input.byChange(writer.footprint())
+                && !writer.footprint().hasBookmark()
+                && (edge.replaced() || !writer.footprint().appends())
+                && writer.firstRead().isBefore(read)
+                && writer.read().isAfter(read)
+                && edge.changed().isAfter(read);
     }
 
     /** Returns the jobs that append every row that a job writes again, directly or not. */
@@ -105,13 +133,13 @@ public final class JobGraph {
                 if (step.needs().stream()
                                 .anyMatch(it -> it.scenario().equals(other.definition().scenario()))
                         && all.stream().noneMatch(it -> it.writer().equals(other))) {
-                    all.add(new Edge(other, null, changed(other), false));
+                    all.add(new Edge(other, null, changed(other), false, false));
                 }
             }
         }
         // The latest partition writes the rows that this one has missed.
         if (job.superseded() && !job.footprint().mixesPartitions()) {
-            all.add(new Edge(job.representative(), null, RunGroup.NEVER, true));
+            all.add(new Edge(job.representative(), null, RunGroup.NEVER, true, false));
         }
         edges.put(job, all);
     }
@@ -133,9 +161,15 @@ public final class JobGraph {
         if (writer.equals(reader)) {
             return Optional.empty();
         }
+        boolean replaced = write.replaces();
         if (read.isEmpty() || written.isEmpty()) {
             return Optional.of(
-                    new Edge(writer, input, write.changed(), reader.past && !input.partitioned()));
+                    new Edge(
+                            writer,
+                            input,
+                            write.changed(),
+                            reader.past && !input.partitioned(),
+                            replaced));
         }
         // Partitions that share a table or a directory are matched by their times.
         boolean own =
@@ -148,7 +182,7 @@ public final class JobGraph {
                                 ? !own || written.compareTo(read) < 0
                                 : !own && begun && !reader.past);
         return matches
-                ? Optional.of(new Edge(writer, input, write.changed(), false))
+                ? Optional.of(new Edge(writer, input, write.changed(), false, replaced))
                 : Optional.empty();
     }
 

@@ -50,6 +50,21 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         return cause != Cause.NONE && cause != Cause.ROWS_MISSING && cause != Cause.UNCORRECTABLE;
     }
 
+    /** Returns whether its next regular run would meet rows that it has already read. */
+    public boolean imminent() {
+        return missed.stream().anyMatch(MissedRows::imminent);
+    }
+
+    /**
+     * Returns whether its next run must ignore its bookmarks. Rewritten rows can cause failures.
+     */
+    public boolean needsReread() {
+        return cause == Cause.REPAIR_BEHIND_BOOKMARK
+                || (cause == Cause.FAILURE
+                        && imminent()
+                        && missed.stream().allMatch(MissedRows::correctable));
+    }
+
     /** Returns whether a user can accept its missed rows. */
     public boolean acceptable() {
         return missed.stream().anyMatch(it -> !it.imminent());

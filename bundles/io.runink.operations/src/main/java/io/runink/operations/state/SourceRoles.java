@@ -14,10 +14,14 @@ import java.util.Set;
 /** Finds how a DAG uses its sources and its partition. Has no side effects. */
 final class SourceRoles {
 
+    static final String KAFKA = "kafka:";
+
     private SourceRoles() {}
 
     static boolean incremental(Node.Source source, Plugins plugins) {
+        // Kafka does not declare this, which would forbid its use with sinks that are replaced.
         return source.readsNewFiles()
+                || source.uri().startsWith(KAFKA)
                 || connector(source.uri(), plugins)
                         .filter(it -> it.incremental(source.options().keySet()))
                         .isPresent();

@@ -25,7 +25,17 @@ import java.util.regex.Pattern;
  */
 final class Writes {
     /** A job's output, and when the job last changed it. */
-    record Write(Job job, String uri, Instant changed) {}
+    record Write(Job job, String uri, Instant changed) {
+
+        boolean replaces() {
+            for (Footprint.Output output : job.footprint().outputs()) {
+                if (output.uri().equals(uri)) {
+                    return output.effect().replaces();
+                }
+            }
+            return false;
+        }
+    }
 
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{].*");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");

@@ -60,6 +60,8 @@ final class ExpectedPartitionsTest {
                         FIRST,
                         Timeline.EMPTY,
                         Timeline.EMPTY,
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
                         true);
         assertThat(expected.of(List.of(runs), List.of())).containsExactly("2027-03-03");
     }

@@ -6,6 +6,7 @@ import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
+import io.runink.service.history.Timeline;
 import io.runink.service.history.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,9 +42,10 @@ final class SimulatedPipeline {
     final List<Integer> rows = new ArrayList<>();
     final List<Instant> accepted = new ArrayList<>();
     final Map<RunDefinition, RunGroup> runs = new LinkedHashMap<>();
-    private final SimulatedPipeline reference;
+    private final @Nullable SimulatedPipeline reference;
     private final Supplier<Instant> clock;
     private int bookmark;
+    private @Nullable Instant failed;
 
     /** The rows that were written since the only reader last ran. */
     private final List<Integer> changed = new ArrayList<>();
@@ -52,7 +54,7 @@ final class SimulatedPipeline {
             String name,
             Shape shape,
             @Nullable SimulatedPipeline source,
-            SimulatedPipeline reference,
+            @Nullable SimulatedPipeline reference,
             Supplier<Instant> clock) {
         this.name = name;
         this.shape = shape;
@@ -97,6 +99,11 @@ final class SimulatedPipeline {
         accepted.add(clock.get());
     }
 
+    /** Fails a run, which the history shows after the next one. */
+    void fail() {
+        failed = clock.get();
+    }
+
     void empty() {
         rows.clear();
         changed.clear();
@@ -109,7 +116,8 @@ final class SimulatedPipeline {
 
     private List<Integer> joined(List<Integer> read) {
         return read.stream()
-                .filter(it -> !shape.joins() || reference.rows.contains(it % 10))
+                .filter(it ->
+                        !shape.joins() || Objects.requireNonNull(reference).rows.contains(it % 10))
                 .toList();
     }
 
@@ -136,6 +144,11 @@ final class SimulatedPipeline {
                 new RunDefinition("shop", name, "", name, "/", bindings, rejected != null);
         RunGroup old = runs.getOrDefault(definition, RunGroup.empty(definition));
         Period period = new Period(rejected == null ? from : rejected, until);
+        Timeline rereads = again ? old.rereads().with(period) : old.rereads();
+        Timeline failures =
+                failed == null || rejected != null
+                        ? old.failures()
+                        : old.failures().with(new Period(failed, failed));
         runs.put(
                 definition,
                 new RunGroup(
@@ -145,7 +158,9 @@ final class SimulatedPipeline {
                         written.isEmpty() ? old.changed() : Map.of("sink", until),
                         RunGroup.NEVER,
                         old.completed() == null ? from : old.first(),
-                        again ? old.rereads().with(period) : old.rereads(),
+                        rereads,
+                        rereads,
+                        failures,
                         old.periods().with(period),
                         false));
         return from;
@@ -162,7 +177,9 @@ final class SimulatedPipeline {
                     shape.writes() == WriteEffect.UPSERT
                             ? Footprint.Reference.CORRECTABLE
                             : Footprint.Reference.UNCORRECTABLE;
-            inputs.add(reference.asInput(Reads.ALL, incremental ? kind : Footprint.Reference.NONE));
+            inputs.add(
+                    Objects.requireNonNull(reference)
+                            .asInput(Reads.ALL, incremental ? kind : Footprint.Reference.NONE));
         }
         return new Footprint(
                 inputs,
