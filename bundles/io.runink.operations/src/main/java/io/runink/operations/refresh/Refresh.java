@@ -142,7 +142,7 @@ public final class Refresh {
                 newRun(job).map(EndedRun::run).orElse(null));
     }
 
-    /** A superseded partition that only waits for the latest one has no step of its own. */
+    /** A superseded partition that only waits for the latest one has no separate step. */
     private boolean shown(Job job) {
         JobState state = snapshot.state(job);
         return !job.superseded()
@@ -331,7 +331,7 @@ public final class Refresh {
 
     /** Returns the progress of the steps, given the outcome of those that have not started. */
     public RefreshResult result(RefreshOutcome notStarted) {
-        // What became due after the plan is not run, but the refresh must not report success.
+        // Jobs that became due after the plan do not run, but the refresh must report them.
         Stream<RefreshStep> unplanned =
                 snapshot.states().keySet().stream()
                         .filter(it ->

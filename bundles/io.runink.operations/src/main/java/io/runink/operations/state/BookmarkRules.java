@@ -74,7 +74,7 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                 : Optional.empty();
     }
 
-    /** A partition that has its own bookmark reads only the rows of its own period. */
+    /** A partition that has its own bookmark reads only the rows of its period. */
     private boolean concerns(Job writer) {
         if (reader.built().isEmpty() || edge.frozen()) {
             return false;
