@@ -496,4 +496,21 @@ final class QuarantineKeysIT {
         herd.json("refresh", "--repeat", "Log");
         assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,8");
     }
+
+    @Test
+    void aRereadThatMayRestoreAnOldVersionNeedsConsent() throws Exception {
+        scenario("\"csv://in/\", since=\"modified\"", TARGET + "\"upsert\"");
+        runi.write("in/1.csv", "id,amount,version\n1,5,1\n2,-7,1\n");
+        String first = load().path("run").asText();
+        replay(first, NEGATE);
+        runi.write("in/2.csv", "id,amount,version\n1,6,2\n");
+        load();
+        runi.run("quarantine", "withdraw", first).exits(0);
+
+        assertThat(herd.run("refresh").exits(4).out()).contains("restore the oldest", "--accept");
+        herd.json("refresh", "--accept", "Load");
+
+        assertThat(written(TARGET)).contains("1,6");
+        assertThat(herd.states().values()).containsExactly("current");
+    }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Refreshes, reruns and backfills of pipelines that read and write files. */
 final class RefreshIT {
@@ -447,16 +449,22 @@ final class RefreshIT {
         assertThat(herd.states().values()).containsOnly("current");
     }
 
-    @Test
-    void anEditedFileIsAppendedAgainOnlyWithConsent() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEditedFileIsAppendedAgainOnlyWithConsent(boolean written) throws IOException {
         runi.write("inbox/a.csv", "id,amount\n1,5\n");
         herd.json(
                 "run",
                 "--scenario",
                 feature("log", copy("Log", "inbox/*.csv\", since=\"modified", "log/")));
+        if (written) {
+            herd.json("run", "--scenario", feature("load", copy("Load", "in.csv", "inbox/")));
+            replay();
+            assertThat(steps(herd.json("refresh"))).containsExactly("Log completed");
+        }
         runi.write("inbox/a.csv", "id,amount\n1,50\n");
 
         assertThat(herd.run("refresh").exits(4).out()).contains("may append the same rows");
-        assertThat(folder.resolve("log").toFile().list()).hasSize(1);
+        assertThat(folder.resolve("log").toFile().list()).hasSize(written ? 2 : 1);
     }
 }

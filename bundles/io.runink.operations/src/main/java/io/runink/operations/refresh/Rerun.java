@@ -181,6 +181,10 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                                             + it.uri()
                                             + "' with other rows of its source"));
         }
+        // A primary key accepts the first row of a run, and rejects the later ones.
+        if (method == Method.REREAD && footprint.upsertsVersions()) {
+            cautions.add("it reads all versions of each key together, and may restore the oldest");
+        }
         cautions.addAll(mixedPartitions(job));
         if (job.deployed().filter(Deployed::paused).isPresent()) {
             cautions.add("its deployment is paused");

@@ -314,6 +314,16 @@ public record Footprint(
         return !inputs.isEmpty() && inputs.stream().allMatch(Input::onlyNewRows);
     }
 
+    /** Returns whether it writes by key from a source that keeps earlier versions of its rows. */
+    public boolean upsertsVersions() {
+        return outputs.stream().anyMatch(it -> it.effect() == WriteEffect.UPSERT)
+                && inputs.stream()
+                        .anyMatch(it ->
+                                it.newFiles()
+                                        || it.refusesRewrites()
+                                        || it.uri().startsWith(SourceRoles.KAFKA));
+    }
+
     boolean appends() {
         return outputs.stream().anyMatch(it -> it.effect() == WriteEffect.APPEND);
     }

@@ -88,6 +88,9 @@ public final class Job {
     /** The periods in which rows were missing until a later run loaded their keys. */
     final Map<Period, QuarantineService.Reload> reloaded = new HashMap<>();
 
+    /** Whether something other than a pipeline has changed the files of an incremental input. */
+    boolean inputEdited;
+
     /** When a user last withdrew a correction of its rows. */
     Instant withdrawn = RunGroup.NEVER;
 
@@ -282,6 +285,14 @@ public final class Job {
     /** Returns the first acceptance after a time, or {@link StateRules#OPEN}. */
     Instant acceptedAfter(Instant time) {
         return Objects.requireNonNullElse(accepted.ceiling(time), StateRules.OPEN);
+    }
+
+    /** Returns whether a completed run, or its latest replay, was in progress at a time. */
+    boolean runningAt(Instant time) {
+        return ranDuring(new Period(time, time))
+                || versions.stream()
+                        .flatMap(it -> Stream.ofNullable(it.runs().completed()))
+                        .anyMatch(it -> new Period(it.from(), it.until()).contains(time));
     }
 
     /** Returns whether a regular run ended at a time. */

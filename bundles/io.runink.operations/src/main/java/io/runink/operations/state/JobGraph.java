@@ -94,7 +94,8 @@ public final class JobGraph {
      * has edited, or from a full load that has run again.
      */
     public boolean mayReceiveAgain(Job job) {
-        return job.footprint().inputs().stream()
+        return job.inputEdited
+                || job.footprint().inputs().stream()
                         .anyMatch(it -> it.newFiles() && writes.feeding(it).isEmpty())
                 || edges(job).stream().anyMatch(it -> reloadedSince(job.read(), it));
     }

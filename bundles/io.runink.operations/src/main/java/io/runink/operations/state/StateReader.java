@@ -78,6 +78,9 @@ public final class StateReader {
         }
         footprints.sweep();
         JobGraph graph = new JobGraph(jobs.all());
+        jobs.all().stream()
+                .filter(it -> it.footprint().appends())
+                .forEach(it -> findEdited(it, graph));
         return new StateSnapshot(
                 image, graph, StateRules.of(graph, StateReader::filesChanged), rejected);
     }
@@ -152,15 +155,29 @@ public final class StateReader {
         }
     }
 
+    private static void findEdited(Job job, JobGraph graph) {
+        Instant read = job.read();
+        job.inputEdited =
+                graph.foreignInputs(job).stream()
+                        .filter(Footprint.Input::newFiles)
+                        .flatMap(it -> files(it).stream())
+                        .map(StateReader::changed)
+                        .filter(read::isBefore)
+                        .anyMatch(time ->
+                                graph.edges(job).stream()
+                                        .noneMatch(it -> it.writer().runningAt(time)));
+    }
+
+    private static List<Path> files(Footprint.Input input) {
+        return DatasetUri.file(input.uri()).map(it -> DatasetFiles.of(it.path())).orElse(List.of());
+    }
+
     /** An input without files may have been archived, or be on another node, so it is unchanged. */
     private static boolean filesChanged(Footprint.Input input, EndedRun run) {
-        List<Path> files =
-                DatasetUri.file(input.uri())
-                        .map(it -> DatasetFiles.of(it.path()))
-                        .orElse(List.of());
+        List<Path> files = files(input);
         EndedRun.Read read = run.inputs().get(input.source().name());
         return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
-                || files.stream().anyMatch(it -> changedAfter(it, run.from()));
+                || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
     }
 
     /** Swapping a directory or a link changes the time of no file. */
@@ -175,12 +192,12 @@ public final class StateReader {
     /**
      * Unlike the modification time, the status change time also reveals a file that was moved in.
      */
-    private static boolean changedAfter(Path file, Instant time) {
+    private static Instant changed(Path file) {
         try {
-            return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant().isAfter(time);
+            return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant();
         } catch (IOException e) {
             // The file was removed after it was listed.
-            return true;
+            return Instant.MAX;
         }
     }
 }
