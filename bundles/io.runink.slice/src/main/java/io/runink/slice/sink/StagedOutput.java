@@ -1,7 +1,6 @@
 package io.runink.slice.sink;
 
 import io.runink.api.slice.SliceMessage.Written;
-import io.runink.slice.digest.OutputDigest;
 import io.runink.slice.error.Failures;
 import java.io.IOException;
 import java.io.OutputStream;

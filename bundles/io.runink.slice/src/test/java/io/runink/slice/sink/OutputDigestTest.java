@@ -1,4 +1,4 @@
-package io.runink.slice.digest;
+package io.runink.slice.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

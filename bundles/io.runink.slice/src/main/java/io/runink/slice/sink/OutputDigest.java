@@ -1,4 +1,4 @@
-package io.runink.slice.digest;
+package io.runink.slice.sink;
 
 import io.runink.support.Sha256;
 import java.lang.ref.SoftReference;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Computes the digest of an output in the background. A Parquet sink writes a row group at once,
  * and all slices before it would wait while that is digested. Only one thread may call it.
  */
-public final class OutputDigest {
+final class OutputDigest {
 
     private static final int BLOCK_BYTES = 128 << 10;
 
@@ -49,7 +49,7 @@ public final class OutputDigest {
     private long bytes;
 
     /** Adds bytes, which the caller may overwrite afterward. */
-    public void update(byte[] from, int offset, int length) {
+    void update(byte[] from, int offset, int length) {
         for (int done = 0; done < length; done += BLOCK_BYTES) {
             add(from, offset + done, Math.min(BLOCK_BYTES, length - done));
         }
@@ -93,7 +93,7 @@ public final class OutputDigest {
     }
 
     /** Returns the SHA-256 in hexadecimal. Call once, at the end. */
-    public String finish() {
+    String finish() {
         last.join();
         thread.shutdown();
         return HexFormat.of().formatHex(sha256.digest());
