@@ -16,6 +16,10 @@ from xml.etree import ElementTree
 
 EXCLUSIONS = Path(".ci/excluded-tests.txt")
 SLOWEST_SHOWN = 30
+TRACES_SHOWN = 5
+TRACE_LINES = 12
+TRACE_COLUMNS = 300
+FAILURE_TAGS = {"failure", "error", "flakyFailure", "flakyError"}
 
 # Comments and literals may contain Java code that is not a test of this build.
 NOT_CODE = re.compile(
@@ -58,11 +62,19 @@ def cases(suite: ElementTree.Element) -> Iterator[Case]:
         method = re.split(r"\W", case.get("name", ""))[0]
         children = {child.tag for child in case}
         outcome: Outcome = "passed"
-        if children & {"failure", "error", "flakyFailure", "flakyError"}:
+        if children & FAILURE_TAGS:
             outcome = "failed"
         elif "skipped" in children:
             outcome = "skipped"
         yield Case(f"{outer_class}#{method}", outcome)
+
+
+def print_traces(suites: list[ElementTree.Element]) -> None:
+    """Repeats the first failures, because a CI service may keep only the end of the output."""
+    failures = [it for suite in suites for it in suite.iter() if it.tag in FAILURE_TAGS]
+    for failure in failures[:TRACES_SHOWN]:
+        for line in "".join(failure.itertext()).splitlines()[:TRACE_LINES]:
+            print(f"  {line[:TRACE_COLUMNS]}")
 
 
 def exclusions(text: str) -> dict[str, str]:
@@ -105,6 +117,7 @@ def main(build_status: int) -> int:
     for seconds, name in sorted(times, reverse=True)[:SLOWEST_SHOWN]:
         print(f"{seconds:7.0f}  {name}")
 
+    print_traces(suites)
     failures = [f"{it.test} failed" for it in results if it.outcome == "failed"]
     missing = omitted(declared, results)
     if build_status == 0:

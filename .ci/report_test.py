@@ -66,6 +66,9 @@ class ReportTest(unittest.TestCase):
         for name in ("a.ATest", "a.ATest#seeded"):
             self.expect(report(PLAIN, f"{name} It is slow."), 0, "1 passed, 0 failed, 1 skipped")
 
+    def test_the_summary_repeats_the_cause_of_a_failure(self):
+        self.expect(report(PLAIN + seeded("<failure>expected 2</failure>")), 1, "expected 2")
+
     def test_a_listed_test_must_not_fail(self):
         self.expect(report(PLAIN + seeded("<error/>"), "a.ATest Slow."), 1, "#seeded failed")
 

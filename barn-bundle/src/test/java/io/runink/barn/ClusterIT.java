@@ -154,10 +154,14 @@ final class ClusterIT {
         TestCluster cluster = TestCluster.of(home, State.EMPTY, 3);
         RaftBarn founder = RaftBarn.open(cluster.folder(1), Samples.POLICIES);
         RaftBarn one = RaftBarn.open(cluster.folder(2), Samples.POLICIES);
-        try (RaftBarn two = RaftBarn.open(cluster.folder(3), Samples.POLICIES)) {
+        RaftBarn two = RaftBarn.open(cluster.folder(3), Samples.POLICIES);
+        try {
             one.submit(Samples.herd("farm"));
             founder.close();
             // A node learns the versions of the others while it runs, and forgets them on restart.
+            // Either node may lead, and a leader that knows them opens runs in the newest format.
+            two.close();
+            two = RaftBarn.open(cluster.folder(3), Samples.POLICIES);
             one.close();
             one = RaftBarn.open(cluster.folder(2), Samples.POLICIES);
 
@@ -173,6 +177,7 @@ final class ClusterIT {
             two.submit(reading(two, "r2", "a", "b"));
             assertThat(one.image().bookmark("farm", "Readings", "in")).isEqualTo("b");
         } finally {
+            two.close();
             one.close();
             founder.close();
         }
