@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class SourceOptions {
 
     public static final String QUERY_NAME = "query";
-    static final String SINCE_NAME = "since";
+    public static final String SINCE_NAME = "since";
     public static final String LAG_NAME = "lag";
     public static final String AGAIN_NAME = "again-from";
     static final String EXPECTED_NAME = "expected-tables";
@@ -104,6 +104,16 @@ public final class SourceOptions {
                     "write it as 90s, 5m, 1h or PT1H30M");
         }
         return lag;
+    }
+
+    /** Warns that a table has rows that are too recent for this run. */
+    public static void reportLagging(SourceContext context, TableUri uri) {
+        context.columns()
+                .deferred(
+                        uri.code(SqlError.DEFERRED)
+                                .problem(
+                                        "their time is within its 'lag'",
+                                        "to load them, run again when it has passed"));
     }
 
     /** Parses a duration such as {@code 90s} or {@code PT1H30M}; empty if it is negative. */

@@ -30,7 +30,8 @@ public enum SqlError {
     SERVER_FAILED,
     ROWS_SKIPPED,
     TABLES_UNREAD,
-    UNVERIFIED;
+    UNVERIFIED,
+    DEFERRED;
 
     /** Creates the exception. The first {@code %s} in the problem stands for the quoted URI. */
     public RuninkException at(TableUri table, String problem, String remedy) {

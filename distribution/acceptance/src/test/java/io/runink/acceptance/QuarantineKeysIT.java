@@ -3,150 +3,21 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.runink.connector.postgres.PostgresServer;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows rejected rows and their corrections through later runs. */
-final class QuarantineKeysIT {
+final class QuarantineKeysIT extends ItemPipelines {
     private static final int KEYS = 12;
-    private static final String FILE = "\"csv://in.csv\"";
-    private static final String TABLE = "\"postgres://{db}/k.source\"";
-    private static final String TARGET = "\"postgres://{db}/k.target\", mode=";
-    private static final String NEGATE = "amount = -amount";
-
-    @TempDir static Path home;
-    private static DedicatedServer server;
-    private static int herds;
-
-    @TempDir Path folder;
-    private final PostgresServer database = PostgresServer.shared();
-    private final Map<Integer, Integer> amounts = new TreeMap<>();
-    private Runi runi;
-    private OperatedHerd herd;
-    private int version;
-
-    @BeforeAll
-    static void start() {
-        server = new DedicatedServer(new Runi(home));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
-    @BeforeEach
-    void prepare() throws Exception {
-        runi = server.in(folder);
-        herd = new OperatedHerd(runi, "k" + ++herds);
-
-        // The generated histories cover the same connectors and commands in processes.
-        TestHerd.named(herd.name(), runi).inThreads().apply();
-        database.execute(
-                "DROP SCHEMA IF EXISTS k CASCADE",
-                "CREATE SCHEMA k",
-                "CREATE TABLE k.source (id bigint PRIMARY KEY, amount bigint, version bigint)",
-                "CREATE TABLE k.target (LIKE k.source INCLUDING ALL)");
-        runi.write(
-                "environments/dev.toml",
-                """
-                herd = "%s"
-                [connections.db]
-                address = "postgres://localhost:%d/postgres"
-                user = "postgres"
-                secrets = ["db"]
-                tls = "off"
-                """
-                        .formatted(herd.name(), database.port()));
-        runi.given(PostgresServer.PASSWORD).run("secrets", "put", "db").exits(0);
-        contract("", "long version");
-    }
-
-    private void contract(String label, String column) throws IOException {
-        runi.write(
-                "Item.java",
-                """
-                import io.runink.api.*;
-                @Contract(id = "%s", version = "1.0.0") %s
-                record Item(@PrimaryKey long id, @GreaterThan("0") long amount, %s) {}
-                """
-                        .formatted(herd.name(), label, column));
-    }
-
-    private void scenario(String source, String sink) throws IOException {
-        runi.write(
-                "load.dsl",
-                """
-                @contract("Item.java")
-                Feature: load
-                Scenario: Load
-                  @source(%s, contract="Item")
-                  @sink(%s)
-                  @dlq("json://rejected.json")
-                """
-                        .formatted(source, sink));
-    }
-
-    private void put(int id, int amount) throws Exception {
-        amounts.put(id, amount);
-        database.execute(
-                "DELETE FROM k.source WHERE id = " + id,
-                "INSERT INTO k.source VALUES (%d, %d, %d)".formatted(id, amount, ++version));
-        // A changed row moves, so that lines do not identify rows.
-        List<String> rows =
-                database.query(
-                        "SELECT concat_ws(',', id, amount, version) FROM k.source ORDER BY"
-                                + " version");
-        runi.write("in.csv", "id,amount,version\n" + String.join("\n", rows) + "\n");
-    }
-
-    private JsonNode load(String... options) {
-        return runi.run(
-                        Stream.concat(
-                                        Stream.of("run", "--scenario", "load.dsl", "--json"),
-                                        Stream.of(options))
-                                .toArray(String[]::new))
-                .exits(0)
-                .json();
-    }
-
-    private String replay(String run, String set) {
-        return runi.run("quarantine", "replay", run, "--set", set).exits(0).out();
-    }
-
-    private List<Integer> open(String run) {
-        return OperatedHerd.items(herd.json("quarantine", "show", run, "--open").path("rows"))
-                .map(it -> it.at("/record/id").asInt())
-                .toList();
-    }
-
-    private List<String> written(String sink) throws Exception {
-        return sink.startsWith(TARGET)
-                ? database.query("SELECT id || ',' || amount FROM k.target")
-                : Files.readAllLines(folder.resolve("out.csv")).stream()
-                        .skip(1)
-                        .map(it -> it.substring(0, it.lastIndexOf(',')))
-                        .toList();
-    }
 
     static Stream<Arguments> histories() {
         return IntStream.range(0, Integer.getInteger("keys.histories", Sample.LONG ? 20 : 1))
@@ -307,41 +178,6 @@ final class QuarantineKeysIT {
         assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,1000");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRefreshDeliversAPastPartitionToAnIncrementalReader(boolean partitioned) throws Exception {
-        scenario("\"csv://{day}.csv\"", TABLE + ", mode=\"upsert\"");
-        runi.write("q.sql", "SELECT *, to_timestamp(version) AS at FROM k.source");
-        runi.write(
-                "copy.dsl",
-                """
-                @contract("Item.java")
-                Feature: copy
-                Scenario: Copy
-                  @source("postgres://{db}/", since="at", lag="1s", contract="Item", query="q.sql")
-                  @sink(%s"upsert")
-                """
-                        .formatted(TARGET));
-        for (int day : List.of(1, 3, 2)) {
-            runi.write(
-                    "2026-03-0" + day + ".csv", "id,amount,version\n%d,5,%d\n".formatted(day, day));
-            load("--partition=2026-03-0" + day);
-            if (partitioned) {
-                herd.json("run", "--scenario", "copy.dsl", "--partition=2026-03-0" + day);
-            } else {
-                herd.json("run", "--scenario", "copy.dsl");
-            }
-            assertThat(
-                            herd.json("datasets", "status")
-                                    .findValuesAsText("state")
-                                    .contains("outdated"))
-                    .isEqualTo(day == 2);
-        }
-        herd.json("refresh");
-        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,5", "3,5");
-        assertThat(herd.states().values()).containsOnly("current");
-    }
-
     @Test
     void aDamagedQueueCostsItsCorrectionsButNotTheRun() throws Exception {
         scenario(FILE, "\"csv://out.csv\"");
@@ -387,130 +223,5 @@ final class QuarantineKeysIT {
         assertThat(load().path("warnings").findValuesAsText("code"))
                 .doesNotContain("RNK-QUARANTINE-015", "RNK-QUARANTINE-016");
         assertThat(written("")).containsExactly("1,5");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"refresh", "rebuild", "accept"})
-    void aRepairedReferenceRowReachesRowsBehindTheBookmark(String remedy) throws Exception {
-        String mode = remedy.equals("refresh") ? "upsert" : "append";
-        scenario(FILE, "\"csv://out.csv\"");
-        put(1, 1);
-        put(2, 1);
-        put(3, 1);
-        runi.write("in.csv", "id,amount,version\n1,5,1\n2,-7,1\n");
-        String run = load().path("run").asText();
-        runi.write(
-                "price.dsl",
-                """
-                @contract("Item.java")
-                Scenario: Price
-                  @source(%s, since="version", contract="Item", name="s")
-                  @source("csv://out.csv", contract="Item", name="p")
-                  @step("sql", "SELECT p.* FROM s JOIN p USING (id)", from=["s", "p"])
-                  @sink(%s"%s")
-                """
-                        .formatted(TABLE, TARGET, mode));
-        runi.run("run", "--scenario", "price.dsl").exits(0);
-        assertThat(written(TARGET)).containsExactly("1,5");
-
-        replay(run, NEGATE);
-        assertThat(herd.states())
-                .containsEntry("k.target", mode.equals("upsert") ? "outdated" : "incomplete");
-        // A regular run reads the repaired file, but not the row that needs it.
-        runi.run("run", "--scenario", "price.dsl").exits(0);
-        assertThat(written(TARGET)).containsExactly("1,5");
-        if (mode.equals("upsert")) {
-            assertThat(herd.states()).containsEntry("k.target", "outdated");
-
-            assertThat(herd.run("refresh").exits(0).out()).contains("affect earlier rows");
-        } else {
-            assertThat(herd.run("today").out()).contains("incomplete", "a refresh cannot correct");
-            assertThat(herd.run("refresh").exits(1).out()).contains("blocked", "--accept 'Price'");
-        }
-        if (remedy.equals("rebuild")) {
-            database.execute("TRUNCATE k.target");
-            herd.json("run", "--scenario", "price.dsl", "--again");
-        } else if (remedy.equals("accept")) {
-            correctAndAccept();
-        }
-        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,7");
-        assertThat(herd.states()).containsEntry("k.target", "current");
-    }
-
-    private void correctAndAccept() throws Exception {
-        runi.write(
-                "report.dsl",
-                """
-                @contract("Item.java")
-                Scenario: Report
-                  @source("postgres://{db}/k.target", contract="Item")
-                  @sink("csv://report.csv")
-                """);
-        herd.json("run", "--scenario", "report.dsl");
-        database.execute("INSERT INTO k.target VALUES (2, 7, 1)");
-        assertThat(
-                        herd.json("refresh", "--accept", "Price", "--dry-run")
-                                .findValuesAsText("outcome"))
-                .containsExactly("accepted", "planned");
-        assertThat(herd.states()).containsEntry("report.csv", "incomplete");
-
-        assertThat(herd.json("refresh", "--accept", "Price").findValuesAsText("outcome"))
-                .containsExactly("accepted", "completed");
-
-        assertThat(folder.resolve("report.csv")).content().contains("2,7");
-        assertThat(herd.run("datasets", "status").out()).contains("a user accepted");
-        assertThat(herd.run("refresh", "--accept", "Price", "--json").codes())
-                .containsExactly("RNK-REFRESH-003");
-    }
-
-    @Test
-    void anAppendingReaderGetsAReplayedRowOnceAndRewrittenRowsOnlyWithConsent() throws Exception {
-        scenario(FILE, TABLE + ", mode=\"upsert\"");
-        database.execute("ALTER TABLE k.target DROP CONSTRAINT target_pkey");
-        runi.write(
-                "log.dsl",
-                """
-                @contract("Item.java")
-                Scenario: Log
-                  @source(%s, since="id", contract="Item")
-                  @sink(%s"append")
-                """
-                        .formatted(TABLE, TARGET));
-        runi.write("in.csv", "id,amount,version\n1,-5,1\n2,7,1\n");
-        String run = load("--partition=2026-03-01").path("run").asText();
-        herd.json("run", "--scenario", "log.dsl");
-        replay(run, NEGATE);
-        herd.json("refresh");
-        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,7");
-
-        runi.write("in.csv", "id,amount,version\n1,5,1\n2,8,1\n");
-        assertThat(herd.run("refresh").exits(4).out()).contains("'Log' may append again");
-        assertThat(herd.run("refresh", "--repeat", "Load").exits(4).out())
-                .contains("unless you have emptied it")
-                .doesNotContain("--accept");
-        assertThat(written(TARGET)).hasSize(2);
-        herd.json("run", "--scenario", "log.dsl");
-        assertThat(herd.states()).containsEntry("k.target", "outdated");
-
-        database.execute("TRUNCATE k.target");
-        herd.json("refresh", "--repeat", "Log");
-        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,8");
-    }
-
-    @Test
-    void aRereadThatMayRestoreAnOldVersionNeedsConsent() throws Exception {
-        scenario("\"csv://in/\", since=\"modified\"", TARGET + "\"upsert\"");
-        runi.write("in/1.csv", "id,amount,version\n1,5,1\n2,-7,1\n");
-        String first = load().path("run").asText();
-        replay(first, NEGATE);
-        runi.write("in/2.csv", "id,amount,version\n1,6,2\n");
-        load();
-        runi.run("quarantine", "withdraw", first).exits(0);
-
-        assertThat(herd.run("refresh").exits(4).out()).contains("restore the oldest", "--accept");
-        herd.json("refresh", "--accept", "Load");
-
-        assertThat(written(TARGET)).contains("1,6");
-        assertThat(herd.states().values()).containsExactly("current");
     }
 }

@@ -76,12 +76,31 @@ public final class ReadGaps {
      * older nodes and stored reports without a new format.
      */
     public static Problem mark(String source, Problem cause) {
+        return prefixed(prefix(source), cause);
+    }
+
+    /** Marks a warning about rows that a later run reads. Such rows are not a gap. */
+    public static Problem markDeferred(String source, Problem cause) {
+        return prefixed(deferral(source), cause);
+    }
+
+    /** Returns whether a warning from {@link #markDeferred} concerns a source. */
+    public static boolean deferred(String source, List<Problem> warnings) {
+        String prefix = deferral(source);
+        return warnings.stream().anyMatch(it -> it.message().startsWith(prefix));
+    }
+
+    private static String deferral(String source) {
+        return "source '" + source + "' leaves rows to a later run, because ";
+    }
+
+    private static Problem prefixed(String prefix, Problem cause) {
         return new Problem(
                 cause.code(),
                 cause.type(),
                 cause.exit(),
                 cause.place(),
-                prefix(source) + cause.message(),
+                prefix + cause.message(),
                 cause.remedy());
     }
 

@@ -46,6 +46,7 @@ public record RunGroup(
         Timeline rewinds,
         Timeline failures,
         Timeline periods,
+        IrregularReads irregular,
         boolean scheduled) {
 
     /** Earlier than any run. */
@@ -74,6 +75,7 @@ public record RunGroup(
                 Timeline.EMPTY,
                 Timeline.EMPTY,
                 Timeline.EMPTY,
+                IrregularReads.NONE,
                 false);
     }
 
@@ -106,6 +108,7 @@ public record RunGroup(
                             rewinds,
                             failures.with(new Period(ended.from(), ended.until())),
                             periods,
+                            irregular,
                             bySchedule)
                     : this;
         }
@@ -135,6 +138,7 @@ public record RunGroup(
                 goesBack(origin) ? rewinds.with(period) : rewinds,
                 failures,
                 periods.with(period),
+                irregular.with(period, ended.inputs().keySet(), report.warnings()),
                 bySchedule);
     }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Groups the ended runs of all herds by their definitions. Each run is parsed only once. */
 public final class RunGroups {
     private static final Logger LOG = LoggerFactory.getLogger(RunGroups.class);
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
 
     /** Parsing this many records again costs about as much as saving the index. */
     private static final int UNSAVED_MAX = 500;

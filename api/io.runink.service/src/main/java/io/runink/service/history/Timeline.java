@@ -72,6 +72,12 @@ public record Timeline(List<long[]> chunks) {
         return place == 0 ? Optional.empty() : Optional.of(period(chunk, place - 1));
     }
 
+    public boolean contains(Period period) {
+        long[] chunk = chunks.isEmpty() ? new long[0] : chunks.get(chunkOf(period));
+        int place = placeOf(period, chunk);
+        return 2 * place < chunk.length && period(chunk, place).equals(period);
+    }
+
     int size() {
         return chunks.stream().mapToInt(it -> it.length / 2).sum();
     }

@@ -72,6 +72,16 @@ public interface SourceColumns {
     }
 
     /**
+     * Warns that an incremental source leaves committed rows to a later run. If a pipeline wrote
+     * the dataset, the outputs of this run are then not reported as current.
+     *
+     * @param cause a warning whose message can follow the word "because"
+     */
+    default void deferred(Problem cause) {
+        warn(cause);
+    }
+
+    /**
      * Reports the first value in a column that has no name, and that {@link #header} did not match
      * or that lies beyond the header.
      *

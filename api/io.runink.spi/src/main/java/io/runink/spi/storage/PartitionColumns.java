@@ -155,6 +155,11 @@ final class PartitionColumns implements SourceColumns {
     }
 
     @Override
+    public void deferred(Problem cause) {
+        columns.deferred(cause);
+    }
+
+    @Override
     public int known(List<String> names) {
         return columns.known(names);
     }

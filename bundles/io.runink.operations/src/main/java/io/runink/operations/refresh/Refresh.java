@@ -260,9 +260,13 @@ public final class Refresh {
                 .isPresent();
     }
 
-    /** A failure hides the need to read all rows, so the run that ends it can reveal one more. */
+    /**
+     * A failure hides the need to read all rows, so the run that ends it can reveal one more.
+     * Consent to one append does not cover that.
+     */
     private void allowReread(Job job) {
         if (snapshot.state(job).cause() == JobState.Cause.REPAIR_BEHIND_BOOKMARK
+                && !job.footprint().appends()
                 && rereads.add(job.key())) {
             started.remove(job.key());
         }

@@ -3,8 +3,10 @@ package io.runink.operations.state;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Follows the rows of one period through the jobs that hold the rows of all periods. Without this,
@@ -15,20 +17,19 @@ final class Arrivals {
     private final JobGraph graph;
     private final Gaps gaps;
     private final Predicate<Job> lacking;
-    private final Footprint period;
+    private final Job reader;
     private final Map<Job, Instant> known = new HashMap<>();
 
     /**
      * Creates the view of a reader.
      *
      * @param lacking whether a job still lacks rows
-     * @param period the reader's footprint
      */
-    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> lacking, Footprint period) {
+    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> lacking, Job reader) {
         this.graph = graph;
         this.gaps = gaps;
         this.lacking = lacking;
-        this.period = period;
+        this.reader = reader;
     }
 
     /**
@@ -45,7 +46,7 @@ final class Arrivals {
                 || (writer.shared != null && !input.partitioned())) {
             return through(writer.representative());
         }
-        if (!writer.footprint().overlaps(period)) {
+        if (!writer.footprint().overlaps(reader.footprint())) {
             return RunGroup.NEVER;
         }
         return lacking.test(writer) ? StateRules.OPEN : edge.changed();
@@ -57,12 +58,31 @@ final class Arrivals {
         if (earlier != null) {
             return earlier;
         }
+        List<Receipts> inputs =
+                graph.edges(job).stream()
+                        .flatMap(it -> Stream.ofNullable(it.input()))
+                        .distinct()
+                        .map(it -> Receipts.of(job, it))
+                        .toList();
         Instant available =
                 graph.edges(job).stream().map(this::of).reduce(RunGroup.NEVER, RunGroup::later);
-        if (available.equals(RunGroup.NEVER)) {
-            return available;
+        // Unless a partition wrote them, deferred rows may belong to any period.
+        Instant written =
+                graph.edges(job).stream()
+                                .allMatch(it ->
+                                        it.writer().definition().partition().isEmpty()
+                                                || it.writer().shared != null)
+                        ? inputs.stream()
+                                .map(it -> it.deferringAt(reader.firstRead()))
+                                .reduce(available, RunGroup::later)
+                        : available;
+        if (written.equals(RunGroup.NEVER)) {
+            return written;
         }
-        Instant read = job.bookmarkUse().firstBuildAfter(available);
+        Instant read =
+                inputs.stream()
+                        .map(it -> it.after(written))
+                        .reduce(RunGroup.NEVER, RunGroup::later);
         Instant arrived =
                 gaps.missed(job).stream()
                         .filter(it -> it.period().until().equals(available))

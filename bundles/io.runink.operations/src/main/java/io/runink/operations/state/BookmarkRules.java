@@ -9,6 +9,8 @@ import java.util.Optional;
 /** Decides which changes of one input a reader's bookmark may have passed. Has no side effects. */
 record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
 
+    static final String APPENDED_AGAIN = " may have rewritten rows, which a run has appended again";
+
     /** Returns the rows that the reader has missed because of a gap that has ended, if any. */
     Optional<MissedRows> repaired(Period gap) {
         if (gap.until().equals(StateRules.OPEN)
@@ -47,12 +49,10 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
 
     /** Describes the rows that an appending reader receives again after a rewrite. */
     MissedRows duplicated(Period rewrite) {
-        Instant read = use().firstBuildAfter(rewrite.until());
+        Instant read = new Receipts(use().jobs(), input).after(rewrite.until());
         boolean imminent = read.equals(StateRules.OPEN);
         String reason =
-                imminent
-                        ? " may have rewritten rows, which it has already read"
-                        : " may have rewritten rows, which a run has appended again";
+                imminent ? " may have rewritten rows, which it has already read" : APPENDED_AGAIN;
         return new MissedRows(
                 rewrite,
                 edge.subject() + reason,
@@ -72,6 +72,11 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                                 new Period(reader.firstRead(), edge.changed()),
                                 " has changed since its rows were built"))
                 : Optional.empty();
+    }
+
+    /** Returns when the reader, or a partition that shares its bookmark, received a change. */
+    Instant received(Instant written) {
+        return Receipts.of(reader, input).after(written);
     }
 
     /** A partition that has its own bookmark reads only the rows of its period. */

@@ -324,7 +324,7 @@ public record Footprint(
                                         || it.uri().startsWith(SourceRoles.KAFKA));
     }
 
-    boolean appends() {
+    public boolean appends() {
         return outputs.stream().anyMatch(it -> it.effect() == WriteEffect.APPEND);
     }
 

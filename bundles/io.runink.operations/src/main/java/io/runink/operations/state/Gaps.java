@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Follows repairs downstream. A gap is a period in which a job's outputs lacked repaired rows. */
@@ -86,12 +87,44 @@ final class Gaps {
                 rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
             }
         }
+        if (job.footprint().appends()) {
+            addRepeatedFiles(job);
+        }
         entry(gaps, job).addAll(entry(endedElsewhere, job));
         Instant first = job.shared == null ? job.firstRead() : job.shared.first();
         Instant built = job.shared == null ? job.firstBuildAfter(first) : first;
         rewrites(job)
                 .filter(built::isBefore)
                 .forEach(it -> entry(rewritten, job).add(new Period(first, it)));
+    }
+
+    /** A refresh must not rebuild such outputs, because files of an inbox are often archived. */
+    private void addRepeatedFiles(Job job) {
+        List<Period> runs =
+                job.regular().flatMap(it -> it.irregular().repeated().from(Instant.MIN)).toList();
+        if (runs.isEmpty()) {
+            return;
+        }
+        BookmarkUse use = job.bookmarkUse();
+        Set<Instant> explained =
+                missed(job).stream()
+                        .filter(it -> it.reason().endsWith(BookmarkRules.APPENDED_AGAIN))
+                        .map(it -> use.firstBuildAfter(it.period().until()))
+                        .collect(Collectors.toSet());
+        for (Period run : runs) {
+            if (!explained.contains(run.until())) {
+                MissedRows rows =
+                        new MissedRows(
+                                run,
+                                "a run has appended the rows of a changed file again",
+                                false,
+                                false,
+                                use.rereadAfter(run.until()),
+                                job.acceptedAfter(run.until()));
+                addMissed(job, rows, rows.gap());
+                entry(gaps, job).add(rows.gap());
+            }
+        }
     }
 
     /** The regular runs of a pipeline without partitions rewrite its rows by design. */
@@ -127,8 +160,7 @@ final class Gaps {
             addMissed(job, rows, gap);
             entry(gaps, job).add(gap);
         } else {
-            entry(rewritten, job)
-                    .add(new Period(rewrite.from(), use.firstBuildAfter(rewrite.until())));
+            entry(rewritten, job).add(new Period(rewrite.from(), rules.received(rewrite.until())));
         }
     }
 
@@ -148,10 +180,10 @@ final class Gaps {
             addMissed(job, rows, rows.gap());
             entry(gaps, job).add(rows.gap());
         } else if (job.leavesToLatest(rules.input()) && job.ranDuring(gap)) {
-            entry(endedElsewhere, job)
-                    .add(new Period(gap.from(), job.bookmarkUse().firstBuildAfter(gap.until())));
+            entry(endedElsewhere, job).add(new Period(gap.from(), rules.received(gap.until())));
         } else if (job.applies(rules.input()) || job.ranDuring(gap)) {
-            entry(gaps, job).add(new Period(gap.from(), job.firstBuildAfter(gap.until())));
+            Instant received = new Receipts(List.of(job), rules.input()).after(gap.until());
+            entry(gaps, job).add(new Period(gap.from(), received));
         }
     }
 
@@ -163,11 +195,7 @@ final class Gaps {
             addMissed(job, rows, new Period(rows.gap().until(), rows.gap().until()));
             entry(late, job).add(rows.gap());
         } else if (passesOn(job, rules.input()) && job.bookmarkUse().ranDuring(period)) {
-            entry(late, job)
-                    .add(
-                            new Period(
-                                    period.from(),
-                                    job.bookmarkUse().firstBuildAfter(period.until())));
+            entry(late, job).add(new Period(period.from(), rules.received(period.until())));
         }
     }
 
@@ -180,7 +208,7 @@ final class Gaps {
 
     /**
      * Rows are late if a past partition wrote them, a run that went back, or one that followed a
-     * failure.
+     * failure or a delay.
      */
     private Set<Period> late(JobGraph.Edge edge) {
         Job writer = edge.writer();
@@ -194,6 +222,10 @@ final class Gaps {
         }
         // A bookmark with a lag follows the clock, so it advances while no rows arrive.
         writer.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
+        writer.footprint().inputs().stream()
+                .filter(Footprint.Input::incremental)
+                .flatMap(it -> Receipts.delays(writer, it))
+                .forEach(all::add);
         if (writer.overtaken.isBefore(edge.changed())) {
             all.add(new Period(writer.overtaken, edge.changed()));
         }

@@ -3,8 +3,6 @@ package io.runink.operations.state;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.dag.DatasetFiles;
-import io.runink.api.dag.DatasetUri;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.herd.Herd;
@@ -19,11 +17,9 @@ import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroups;
 import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,8 +77,7 @@ public final class StateReader {
         jobs.all().stream()
                 .filter(it -> it.footprint().appends())
                 .forEach(it -> findEdited(it, graph));
-        return new StateSnapshot(
-                image, graph, StateRules.of(graph, StateReader::filesChanged), rejected);
+        return new StateSnapshot(image, graph, StateRules.of(graph, InputFiles::differ), rejected);
     }
 
     private List<Job> expected(ServiceContext context, BarnImage image, List<RunGroup> runs) {
@@ -160,44 +155,11 @@ public final class StateReader {
         job.inputEdited =
                 graph.foreignInputs(job).stream()
                         .filter(Footprint.Input::newFiles)
-                        .flatMap(it -> files(it).stream())
-                        .map(StateReader::changed)
+                        .flatMap(it -> InputFiles.of(it).stream())
+                        .map(InputFiles::changed)
                         .filter(read::isBefore)
                         .anyMatch(time ->
                                 graph.edges(job).stream()
                                         .noneMatch(it -> it.writer().runningAt(time)));
-    }
-
-    private static List<Path> files(Footprint.Input input) {
-        return DatasetUri.file(input.uri()).map(it -> DatasetFiles.of(it.path())).orElse(List.of());
-    }
-
-    /** An input without files may have been archived, or be on another node, so it is unchanged. */
-    private static boolean filesChanged(Footprint.Input input, EndedRun run) {
-        List<Path> files = files(input);
-        EndedRun.Read read = run.inputs().get(input.source().name());
-        return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
-                || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
-    }
-
-    /** Swapping a directory or a link changes the time of no file. */
-    private static boolean replaced(List<Path> files, EndedRun.Read read) {
-        return files.size() < read.files()
-                || (files.size() == read.files()
-                        && read.bytes() >= 0
-                        && read.bytes()
-                                != files.stream().mapToLong(it -> it.toFile().length()).sum());
-    }
-
-    /**
-     * Unlike the modification time, the status change time also reveals a file that was moved in.
-     */
-    private static Instant changed(Path file) {
-        try {
-            return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant();
-        } catch (IOException e) {
-            // The file was removed after it was listed.
-            return Instant.MAX;
-        }
     }
 }

@@ -72,6 +72,7 @@ final class StateRules {
                         .or(() -> correctable(job, open))
                         .or(() -> withdrawn(job))
                         .or(() -> repaired(job))
+                        .or(() -> deferred(job))
                         .or(() -> changedInput(job))
                         .or(() -> redefined(job))
                         .or(() -> deleted(job))
@@ -191,6 +192,27 @@ final class StateRules {
                 && (edge.changed().isAfter(read) || gaps.endedElsewhere(edge, gap));
     }
 
+    private Optional<JobState> deferred(Job job) {
+        for (JobGraph.Edge edge : graph.edges(job)) {
+            Footprint.Input input = edge.input();
+            if (input == null || !input.incremental() || !job.applies(input)) {
+                continue;
+            }
+            // An acceptance upstream ends a gap without a write.
+            boolean repair =
+                    gaps.of(edge).stream()
+                            .map(Period::until)
+                            .anyMatch(it -> !it.equals(OPEN) && Receipts.awaits(job, input, it));
+            if (repair || Receipts.awaits(job, input, edge.changed())) {
+                return because(
+                        repair ? Cause.REPAIR : Cause.INPUT,
+                        "%s has rows that the last run left to a later one; see 'runi runs show %s'"
+                                .formatted(edge.subject(), job.built().orElseThrow().run()));
+            }
+        }
+        return Optional.empty();
+    }
+
     private Optional<JobState> changedInput(Job job) {
         Instant read = job.read();
         return graph.edges(job).stream()
@@ -230,7 +252,7 @@ final class StateRules {
                                 graph,
                                 gaps,
                                 it -> lacking.test(states.getOrDefault(it, JobState.CURRENT)),
-                                job.footprint())
+                                job)
                         .of(edge)
                 : RunGroup.NEVER;
     }

@@ -7,6 +7,7 @@ import io.runink.api.deploy.Moments;
 import io.runink.api.run.Bindings;
 import io.runink.barn.state.testing.Samples;
 import io.runink.service.history.EndedRun;
+import io.runink.service.history.IrregularReads;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.Timeline;
@@ -62,6 +63,7 @@ final class ExpectedPartitionsTest {
                         Timeline.EMPTY,
                         Timeline.EMPTY,
                         Timeline.EMPTY,
+                        IrregularReads.NONE,
                         true);
         assertThat(expected.of(List.of(runs), List.of())).containsExactly("2027-03-03");
     }

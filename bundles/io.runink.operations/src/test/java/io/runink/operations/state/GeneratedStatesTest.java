@@ -106,8 +106,7 @@ final class GeneratedStatesTest {
                     if (random.nextInt(4) == 0) {
                         repair();
                     }
-                    events.add("run " + reader.name + " " + day);
-                    reader.run(day, false);
+                    run(reader, day, false);
                 }
                 for (int steps = random.nextInt(4); steps > 0; steps--) {
                     step();
@@ -148,6 +147,16 @@ final class GeneratedStatesTest {
             }
         }
 
+        private void run(SimulatedPipeline pipeline, int day, boolean again) {
+            boolean defers = !again && random.nextInt(6) == 0;
+            events.add((defers ? "defer " : "run ") + pipeline.name + " " + day);
+            if (defers) {
+                pipeline.runDeferring(day);
+            } else {
+                pipeline.run(day, again);
+            }
+        }
+
         private void repair() {
             if (!repairs.isEmpty()) {
                 repairs.remove(random.nextInt(repairs.size())).run();
@@ -181,7 +190,10 @@ final class GeneratedStatesTest {
                     it.empty();
                 }
                 assertThat(job.superseded()).as("%s", events).isFalse();
-                it.run(partition.isEmpty() ? 0 : LocalDate.parse(partition).getDayOfMonth(), again);
+                run(
+                        it,
+                        partition.isEmpty() ? 0 : LocalDate.parse(partition).getDayOfMonth(),
+                        again);
             }
         }
 

@@ -1,7 +1,11 @@
 package io.runink.operations.state;
 
 import io.runink.api.dag.Node;
+import io.runink.api.error.ErrorType;
+import io.runink.api.error.ExitStatus;
+import io.runink.api.error.Problem;
 import io.runink.api.run.Bindings;
+import io.runink.api.table.ReadGaps;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
@@ -14,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -45,6 +50,7 @@ final class SimulatedPipeline {
     private final @Nullable SimulatedPipeline reference;
     private final Supplier<Instant> clock;
     private int bookmark;
+    private List<Problem> warnings = List.of();
     private @Nullable Instant failed;
 
     /** The rows that were written since the only reader last ran. */
@@ -81,6 +87,25 @@ final class SimulatedPipeline {
             rows.removeIf(it -> shape.reads() == Reads.ALL || it / ROWS_PER_DAY == day);
         }
         write(day, joined(read), again, null);
+    }
+
+    /** Runs while the source defers all new rows, if it is incremental and has any. */
+    void runDeferring(int day) {
+        SimulatedPipeline from = Objects.requireNonNull(source);
+        boolean waiting =
+                switch (shape.reads()) {
+                    case NEW -> from.rows.stream().anyMatch(it -> it > bookmark);
+                    case CHANGED -> !from.changed.isEmpty();
+                    default -> false;
+                };
+        if (!waiting) {
+            run(day, false);
+            return;
+        }
+        Problem cause = new Problem("", ErrorType.USER, ExitStatus.BAD_INPUT, null, "", "");
+        warnings = List.of(ReadGaps.markDeferred(from.name, cause));
+        write(day, List.of(), false, null);
+        warnings = List.of();
     }
 
     /** Corrects the rows behind the bookmark, as a user does before accepting them. */
@@ -162,6 +187,11 @@ final class SimulatedPipeline {
                         rereads,
                         failures,
                         old.periods().with(period),
+                        old.irregular()
+                                .with(
+                                        period,
+                                        source == null ? Set.of() : Set.of(source.name),
+                                        warnings),
                         false));
         return from;
     }
@@ -196,7 +226,7 @@ final class SimulatedPipeline {
         SortedMap<String, List<String>> options =
                 new TreeMap<>(
                         switch (reads) {
-                            case NEW -> Map.of("since", List.of("id"), "lag", List.of("1s"));
+                            case NEW -> Map.of("since", List.of("id"), "lag", List.of("1d"));
                             case CHANGED -> Map.of("since", List.of("id"));
                             default -> Map.of();
                         });

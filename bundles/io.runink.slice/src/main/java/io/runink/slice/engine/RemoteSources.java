@@ -164,6 +164,11 @@ final class RemoteSources implements Closeable {
             public void incomplete(Problem cause) {
                 warn(ReadGaps.mark(source, cause));
             }
+
+            @Override
+            public void deferred(Problem cause) {
+                warn(ReadGaps.markDeferred(source, cause));
+            }
         };
     }
 

@@ -221,6 +221,11 @@ public final class SourceNames implements SourceColumns {
             public void incomplete(Problem cause) {
                 SourceNames.this.incomplete(cause);
             }
+
+            @Override
+            public void deferred(Problem cause) {
+                SourceNames.this.deferred(cause);
+            }
         };
     }
 
@@ -232,6 +237,11 @@ public final class SourceNames implements SourceColumns {
     @Override
     public void incomplete(Problem cause) {
         warn(ReadGaps.mark(source, cause));
+    }
+
+    @Override
+    public void deferred(Problem cause) {
+        warn(ReadGaps.markDeferred(source, cause));
     }
 
     /** Records that a part read by another task has undeclared columns. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.error.Problem;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SinkCommitter;
@@ -21,6 +22,7 @@ import io.runink.spi.secret.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -250,5 +252,28 @@ record Datasets(Connector connector, UnaryOperator<String> addresses) {
             SinkContext context, Contract contract, long token, List<List<@Nullable String>> rows)
             throws IOException {
         commit(context, prepare(context, contract, rows), token);
+    }
+
+    /** Returns a context that collects the problems passed to one method of its columns. */
+    static SourceContext reporting(SourceContext it, String name, List<Problem> problems) {
+        SourceColumns columns =
+                (SourceColumns)
+                        Proxy.newProxyInstance(
+                                Datasets.class.getClassLoader(),
+                                new Class<?>[] {SourceColumns.class},
+                                (_, method, arguments) ->
+                                        method.getName().equals(name)
+                                                ? problems.add((Problem) arguments[0])
+                                                : method.invoke(it.columns(), arguments));
+        return new SourceContext(
+                it.uri(),
+                it.input(),
+                it.contract(),
+                it.configuration(),
+                it.secrets(),
+                it.network(),
+                it.options(),
+                columns,
+                it.bookmark());
     }
 }

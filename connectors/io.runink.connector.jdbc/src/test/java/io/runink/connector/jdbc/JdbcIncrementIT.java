@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.error.Problem;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.spi.connector.SourceReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,13 +21,23 @@ final class JdbcIncrementIT {
 
     private static final Contract ID = contract("id int32");
 
+    private final List<Problem> deferred = new ArrayList<>();
     private String bookmark = "";
 
     /** Returns the rows that the next run reads. */
     private List<String> next(Datasets datasets, String table, String... options) throws Exception {
+        deferred.clear();
         try (SourceReader reader =
                 datasets.connector()
-                        .source(source(datasets.address(table), ID, options(options), bookmark))) {
+                        .source(
+                                Datasets.reporting(
+                                        source(
+                                                datasets.address(table),
+                                                ID,
+                                                options(options),
+                                                bookmark),
+                                        "deferred",
+                                        deferred))) {
             List<String> rows = Datasets.all(reader, ID).all();
             bookmark = reader.bookmark();
             return rows.stream().sorted().toList();
@@ -41,11 +53,14 @@ final class JdbcIncrementIT {
                     "INSERT INTO timed VALUES (1, now(6) - interval 1 hour), (2, '2001-01-01'),"
                             + " (3, now(6)), (4, now(6) + interval 1 day)");
             assertThat(next(it, "timed", "since=at", "lag=30m")).containsExactly("1", "2");
+            assertThat(deferred).extracting(Problem::code).containsExactly("RNK-JDBC-033");
             assertThat(next(it, "timed", "since=at", "lag=30m")).isEmpty();
             SERVER.execute("INSERT INTO timed VALUES (6, now(6) - interval 20 minute)");
             assertThat(next(it, "timed", "since=at", "lag=PT10M")).containsExactly("6");
             assertThat(next(it, "timed", "since=at", "lag=20m")).isEmpty();
             assertThat(next(it, "timed", "since=at", "lag=0s")).containsExactly("3");
+            assertThat(next(it, "timed", "since=at", "lag=30m")).isEmpty();
+            assertThat(deferred).isEmpty();
         }
     }
 

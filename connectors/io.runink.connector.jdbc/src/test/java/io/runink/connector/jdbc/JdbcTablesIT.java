@@ -8,10 +8,8 @@ import io.runink.api.contract.Field;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.spi.connector.Connector;
-import io.runink.spi.connector.Network;
 import io.runink.spi.connector.SinkCommitter;
 import io.runink.spi.connector.SinkContext;
-import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
@@ -28,8 +26,6 @@ import io.runink.spi.group.SourceGroup;
 import io.runink.tck.RemotePromises;
 import io.runink.tck.TableSystem;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -687,27 +683,16 @@ final class JdbcTablesIT {
                 "CREATE TABLE listed_ignored (id int)");
         Contract contract = keyed("id int32");
         List<Problem> warnings = new ArrayList<>();
-        SourceColumns plain = SourceColumns.of(contract);
-        SourceColumns columns =
-                (SourceColumns)
-                        Proxy.newProxyInstance(
-                                getClass().getClassLoader(),
-                                new Class<?>[] {SourceColumns.class},
-                                (_, method, arguments) ->
-                                        method.getName().equals("warn")
-                                                ? warnings.add((Problem) arguments[0])
-                                                : method.invoke(plain, arguments));
         SourceContext context =
-                new SourceContext(
-                        MARIADB.address("listed_read"),
-                        InputStream.nullInputStream(),
-                        contract,
-                        Map.of(),
-                        Datasets.password(MariadbServer.PASSWORD),
-                        Network.NONE,
-                        Datasets.options("expected-tables=listed_*", "ignored-tables=*ignored"),
-                        columns,
-                        "");
+                Datasets.reporting(
+                        Datasets.source(
+                                MARIADB.address("listed_read"),
+                                contract,
+                                Datasets.options(
+                                        "expected-tables=listed_*", "ignored-tables=*ignored"),
+                                ""),
+                        "warn",
+                        warnings);
         try (SourceReader reader = CONNECTOR.source(context)) {
             Datasets.all(reader, contract);
         }

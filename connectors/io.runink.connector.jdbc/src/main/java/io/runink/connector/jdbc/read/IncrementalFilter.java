@@ -67,7 +67,9 @@ record IncrementalFilter(String condition, String bookmark) {
         Duration delay = new ReplicationDelay(connection, relation.address()).measure();
         String end =
                 TIME.format(HighWatermark.of(now.minus(delay).minus(wanted.lag()), wanted.zone()));
+        String clock = TIME.format(now.atZone(wanted.zone()));
         if (context.bookmark().isEmpty()) {
+            reportLagging(connection, context, relation, column, end, clock);
             return new IncrementalFilter(
                     column + " <= " + moment(relation, end), bookmark(wanted, end));
         }
@@ -92,6 +94,7 @@ record IncrementalFilter(String condition, String bookmark) {
         }
         // A greater lag or delay must not cause rows to be read twice.
         String until = clockBehind || end.compareTo(begin) > 0 ? end : begin;
+        reportLagging(connection, context, relation, column, until, clock);
         String lower =
                 column
                         + " > "
@@ -101,6 +104,29 @@ record IncrementalFilter(String condition, String bookmark) {
         return new IncrementalFilter(
                 "(" + lower + ") AND " + column + " <= " + moment(relation, until),
                 bookmark(wanted, until));
+    }
+
+    /** Rows with a future time do not count, because no wait for the lag would deliver them. */
+    private static void reportLagging(
+            Connection connection,
+            SourceContext context,
+            Relation relation,
+            String column,
+            String end,
+            String clock)
+            throws SQLException {
+        String select =
+                "SELECT 1 FROM %s WHERE %s > %s AND %s <= %s"
+                        .formatted(
+                                relation.from(),
+                                column,
+                                moment(relation, end),
+                                column,
+                                moment(relation, clock));
+        if (end.compareTo(clock) < 0
+                && Connections.ask(connection, select, relation.arguments()).isPresent()) {
+            SourceOptions.reportLagging(context, relation.address());
+        }
     }
 
     /** Rejects rows without a time, because they would never be later than the bookmark. */

@@ -69,7 +69,9 @@ public enum JdbcError implements ErrorCode {
     /** A warning: a group of sources lacks tables that it should read. */
     TABLES_UNREAD("RNK-JDBC-031", ErrorType.USER),
     /** A warning: a policy or trigger limits what can be read or verified. */
-    UNVERIFIED("RNK-JDBC-032", ErrorType.USER);
+    UNVERIFIED("RNK-JDBC-032", ErrorType.USER),
+    /** A warning: an incremental source leaves committed rows to a later run. */
+    DEFERRED("RNK-JDBC-033", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;

@@ -73,7 +73,7 @@ record IncrementalFilter(String condition, String bookmark) {
      * @param from the SQL that follows FROM
      * @param reference the function that returns the SQL name of a column by index
      * @param table whether rows have the ID of the transaction that wrote them
-     * @param visible the result of {@link #visibleUntil}
+     * @param snapshot the snapshot that the rows are read in
      */
     static IncrementalFilter of(
             Connection connection,
@@ -82,7 +82,7 @@ record IncrementalFilter(String condition, String bookmark) {
             List<Column> columns,
             IntFunction<String> reference,
             boolean table,
-            String visible)
+            Snapshot snapshot)
             throws SQLException {
         List<String> share = context.options().get(SplitSource.SHARE);
         if (share != null) {
@@ -106,7 +106,7 @@ record IncrementalFilter(String condition, String bookmark) {
                         "has 'lag' with a column of type '" + columns.get(column).type() + "'",
                         "use a column of type timestamptz, or remove 'lag'");
             }
-            String until = visible + " - interval " + Sql.text(lag.get().toString());
+            String until = snapshot.visible() + " - interval " + Sql.text(lag.get().toString());
             return byTime(connection, context, from, reference.apply(column), until);
         }
         if (!table) {
@@ -117,7 +117,12 @@ record IncrementalFilter(String condition, String bookmark) {
         }
         String cursor = reference.apply(column);
         return TransactionWindow.of(
-                connection, context, from, cursor, again(connection, context, from, cursor));
+                connection,
+                context,
+                from,
+                cursor,
+                again(connection, context, from, cursor),
+                snapshot.ended());
     }
 
     /** Returns the {@code OR} clause for rows to read again, or an empty string. */
@@ -160,6 +165,7 @@ record IncrementalFilter(String condition, String bookmark) {
         }
         if (context.bookmark().isEmpty()) {
             String end = Connections.value(connection, "SELECT " + until);
+            reportLagging(connection, context, from, column, end);
             return new IncrementalFilter(column + " <= " + instant(end), "time " + end);
         }
         Matcher last = TIME.matcher(context.bookmark());
@@ -175,9 +181,22 @@ record IncrementalFilter(String condition, String bookmark) {
         // A greater lag or standby delay must not cause rows to be read twice.
         String limit = future ? until : "greatest(" + begin + ", " + until + ")";
         String end = Connections.value(connection, "SELECT " + limit);
+        reportLagging(connection, context, from, column, end);
         return new IncrementalFilter(
                 "(" + column + " > " + begin + again + ") AND " + column + " <= " + instant(end),
                 "time " + end);
+    }
+
+    /** Rows with a future time do not count, because no wait for the lag would deliver them. */
+    private static void reportLagging(
+            Connection connection, SourceContext context, String from, String column, String end)
+            throws SQLException {
+        String select =
+                "SELECT FROM %s WHERE %s > %s AND %s <= now()"
+                        .formatted(from, column, instant(end), column);
+        if (Connections.any(connection, select)) {
+            SourceOptions.reportLagging(context, DatasetUri.parse(context.uri()));
+        }
     }
 
     private static String instant(String text) {

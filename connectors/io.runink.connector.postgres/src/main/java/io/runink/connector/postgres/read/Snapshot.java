@@ -40,6 +40,7 @@ public final class Snapshot implements SourceGroup {
     private final Connection exporter;
     private final String name;
     private final String visible;
+    private final long ended;
     private final int blockRows;
     private final Set<String> tables = new HashSet<>();
     private final Set<Connection> active = ConcurrentHashMap.newKeySet();
@@ -58,6 +59,10 @@ public final class Snapshot implements SourceGroup {
                                 .filter(it -> it.option(SourceOptions.LAG_NAME).isPresent())
                                 .findFirst()
                                 .orElse(members.getFirst()));
+        this.ended =
+                members.stream().anyMatch(TransactionWindow::usedBy)
+                        ? TransactionWindow.awaitOlder(exporter)
+                        : 0;
         Map<DatasetUri, Relation> unlocked = new LinkedHashMap<>();
         for (SourceContext member : members) {
             DatasetUri address = DatasetUri.parse(member.uri());
@@ -121,6 +126,11 @@ public final class Snapshot implements SourceGroup {
     /** Returns the result of {@link IncrementalFilter#visibleUntil}. */
     String visible() {
         return visible;
+    }
+
+    /** Returns the result of {@link TransactionWindow#awaitOlder}. */
+    long ended() {
+        return ended;
     }
 
     /** Returns the name under which other connections import the snapshot. */

@@ -65,8 +65,8 @@ public final class SnapshotSource implements SplitSource {
             snapshot.report(new UnreadTables(context, address));
             Plan whole =
                     query.isPresent()
-                            ? query(connection, context, query.get(), snapshot.visible())
-                            : table(connection, context, snapshot.visible());
+                            ? query(connection, context, query.get())
+                            : table(connection, context);
             List<String> share = context.options().get(SHARE);
             this.plan =
                     share == null
@@ -91,8 +91,7 @@ public final class SnapshotSource implements SplitSource {
         }
     }
 
-    private Plan table(Connection connection, SourceContext context, String visible)
-            throws SQLException {
+    private Plan table(Connection connection, SourceContext context) throws SQLException {
         Relation relation = Relation.find(connection, address);
         if (relation.hidesRows(connection)) {
             RowSecurity.report(context);
@@ -110,7 +109,7 @@ public final class SnapshotSource implements SplitSource {
                         columns,
                         reference,
                         relation.table(),
-                        visible));
+                        snapshot));
     }
 
     /** Alerts find the rule that a warning explains by the start of its message. */
@@ -139,7 +138,7 @@ public final class SnapshotSource implements SplitSource {
     }
 
     /** Plans a query. Its columns are renamed by position, because their names may repeat. */
-    private Plan query(Connection connection, SourceContext context, String sql, String visible)
+    private Plan query(Connection connection, SourceContext context, String sql)
             throws SQLException {
         bind(connection, values);
         String bound =
@@ -164,7 +163,7 @@ public final class SnapshotSource implements SplitSource {
                 ColumnProjection.select(context, columns, reference),
                 List.of(new Split("FROM " + from + " WHERE true", false, 0)),
                 IncrementalFilter.of(
-                        connection, context, from, columns, reference, false, visible));
+                        connection, context, from, columns, reference, false, snapshot));
     }
 
     /**

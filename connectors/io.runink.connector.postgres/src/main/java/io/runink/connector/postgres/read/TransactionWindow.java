@@ -3,7 +3,9 @@ package io.runink.connector.postgres.read;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.relational.Connections;
+import io.runink.relational.SourceOptions;
 import io.runink.spi.connector.SourceContext;
+import io.runink.spi.connector.SplitSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -29,24 +31,61 @@ final class TransactionWindow {
     /** Transaction IDs have 32 bits and are compared modulo 2^32. */
     private static final long TRANSACTIONS = 1L << 32;
 
+    /** Waits 250 ms in total, which outlasts the ordinary transactions of a busy application. */
+    private static final int POLLS = 10;
+
+    private static final String PAUSE = "SELECT pg_sleep(0.025)";
+
     private TransactionWindow() {}
+
+    static boolean usedBy(SourceContext source) {
+        return source.option(SourceOptions.SINCE_NAME).isPresent()
+                && source.option(SourceOptions.LAG_NAME).isEmpty()
+                && !source.options().containsKey(SplitSource.SHARE);
+    }
+
+    /**
+     * Waits briefly for the open transactions that would keep committed rows out of the window. The
+     * connection must be in a READ COMMITTED transaction.
+     *
+     * @return an ID above those of all transactions that had ended before the call
+     */
+    static long awaitOlder(Connection connection) throws SQLException {
+        long ended =
+                Long.parseLong(
+                        Connections.value(
+                                connection, "SELECT txid_snapshot_xmax(txid_current_snapshot())"));
+        for (int i = 0; i < POLLS && oldest(connection) < ended; i++) {
+            Connections.run(connection, PAUSE);
+        }
+        return ended;
+    }
+
+    private static long oldest(Connection connection) throws SQLException {
+        return Long.parseLong(
+                Connections.value(
+                        connection, "SELECT txid_snapshot_xmin(txid_current_snapshot())"));
+    }
 
     /**
      * Returns the increment of a table, in the snapshot of the current transaction.
      *
      * @param cursor the column of {@code since}, in SQL
      * @param again the rows to read again, as {@code OR condition}; empty if there are none
+     * @param ended the result of {@link #awaitOlder}
      */
     static IncrementalFilter of(
-            Connection connection, SourceContext context, String table, String cursor, String again)
+            Connection connection,
+            SourceContext context,
+            String table,
+            String cursor,
+            String again,
+            long ended)
             throws SQLException {
         requireLocal(connection, context, table);
         String server =
                 Connections.value(connection, "SELECT system_identifier FROM pg_control_system()");
-        long oldest =
-                Long.parseLong(
-                        Connections.value(
-                                connection, "SELECT txid_snapshot_xmin(txid_current_snapshot())"));
+        long oldest = oldest(connection);
         String oid = Connections.value(connection, "SELECT " + Sql.text(table) + "::regclass::oid");
         Optional<WalPosition> log = WalPosition.current(connection);
         String bookmark =
@@ -55,6 +94,9 @@ final class TransactionWindow {
                                 server, oldest, oid, log.map(it -> " log " + it.text()).orElse(""));
         String settled = "(age(xmin) < 0 OR age(xmin) > " + age(oldest) + ")";
         String all = settled + " AND " + in(connection, table, settled, "false", "settled");
+        if (oldest < ended) {
+            reportDeferred(connection, context, table, all);
+        }
         if (context.bookmark().isEmpty()) {
             return new IncrementalFilter(all, bookmark);
         }
@@ -88,6 +130,18 @@ final class TransactionWindow {
                                 again,
                                 gap.isPresent() ? " OR " + cursor + " IS NULL" : ""),
                 bookmark);
+    }
+
+    private static void reportDeferred(
+            Connection connection, SourceContext context, String table, String readable)
+            throws SQLException {
+        if (Connections.any(connection, "SELECT FROM " + table + " WHERE NOT (" + readable + ")")) {
+            context.columns()
+                    .deferred(
+                            PostgresError.DEFERRED.problem(
+                                    "an older transaction is still open on the server",
+                                    "to load them, run again when it has ended"));
+        }
     }
 
     /** The rows of a foreign table have no transaction ID, so none would ever count as new. */

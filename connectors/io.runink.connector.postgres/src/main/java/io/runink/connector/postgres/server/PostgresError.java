@@ -67,7 +67,9 @@ public enum PostgresError implements ErrorCode {
     /** A warning: a trigger may report rows that it has not stored. */
     UNVERIFIED("RNK-POSTGRES-030", ErrorType.USER),
     /** A warning: a column of a source can contain numbers that its contract rejects. */
-    COLUMN_WIDER("RNK-POSTGRES-031", ErrorType.USER);
+    COLUMN_WIDER("RNK-POSTGRES-031", ErrorType.USER),
+    /** A warning: an incremental source leaves committed rows to a later run. */
+    DEFERRED("RNK-POSTGRES-032", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;
