@@ -91,8 +91,13 @@ public final class MaskedColumns {
 
     private void name(VarCharVector from, VarCharVector to, Pseudonyms pseudonyms, int rows) {
         text.load(from, rows);
+        int[] originals = text.originals();
         begin(Pseudonyms.LENGTH * rows);
         for (int row = 0; row < rows; row++) {
+            if (originals[row] < row) {
+                repeat(originals[row], row);
+                continue;
+            }
             if (!text.absent(row)) {
                 pseudonyms.write(
                         text.bytes(), text.start(row), text.length(row), values, ends[row]);
@@ -104,8 +109,13 @@ public final class MaskedColumns {
 
     private void tokenize(VarCharVector from, VarCharVector to, Tokens tokens, int rows) {
         text.load(from, rows);
+        int[] originals = text.originals();
         begin(text.start(rows));
         for (int row = 0; row < rows; row++) {
+            if (originals[row] < row) {
+                repeat(originals[row], row);
+                continue;
+            }
             int length = 0;
             if (!text.absent(row)) {
                 byte[] token = tokens.of(text.bytes(), text.start(row), text.length(row));
@@ -116,6 +126,14 @@ public final class MaskedColumns {
             ends[row + 1] = ends[row] + length;
         }
         end(to);
+    }
+
+    /** Gives a row the masked value of an earlier one. */
+    private void repeat(int original, int row) {
+        int length = ends[original + 1] - ends[original];
+        reserve(ends[row], length);
+        System.arraycopy(values, ends[original], values, ends[row], length);
+        ends[row + 1] = ends[row] + length;
     }
 
     /** Keeps the first characters, counted in code points. */

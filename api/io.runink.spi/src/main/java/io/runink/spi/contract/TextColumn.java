@@ -2,6 +2,10 @@ package io.runink.spi.contract;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.zip.CRC32C;
 import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.VarCharVector;
 
@@ -13,6 +17,12 @@ public final class TextColumn {
 
     /** Larger arrays are released when a smaller batch is loaded. */
     private static final int KEPT_BYTES_MAX = 4 << 20;
+
+    /** A power of two whose table fits in the first-level cache. */
+    private static final int DICTIONARY_SLOTS = 4096;
+
+    /** Enough rows to see values repeat in a column that has about a thousand distinct ones. */
+    private static final int SAMPLE_ROWS = 1024;
 
     private byte[] bytes = new byte[0];
     private int[] offsets = new int[1];
@@ -83,6 +93,64 @@ public final class TextColumn {
         }
         to.setLastSet(rows - 1);
         to.setValueCount(rows);
+    }
+
+    /**
+     * Reports the rows whose values fail a test. A value that repeats is usually tested only once,
+     * and nulls are not tested.
+     *
+     * @param valid tests a row, and must depend only on its value
+     */
+    public void check(IntPredicate valid, Violations violations) {
+        int[] originals = originals();
+        BitSet invalid = new BitSet();
+        for (int row = 0; row < rows; row++) {
+            if (originals[row] < row
+                    ? invalid.get(originals[row])
+                    : !absent(row) && !valid.test(row)) {
+                invalid.set(row);
+                violations.add(row);
+            }
+        }
+    }
+
+    /**
+     * Returns for each row an earlier row with the same value, or the row itself. Unlike the
+     * dictionary of a file, this works for every source and after any step. The search ends if
+     * fewer than a quarter of the rows are repetitions, because it then costs more than it saves.
+     */
+    int[] originals() {
+        int[] originals = new int[rows];
+        Arrays.setAll(originals, row -> row);
+        // A slot contains its row plus one, so that zero means empty.
+        int[] slots = new int[DICTIONARY_SLOTS];
+        CRC32C hash = new CRC32C();
+        int seen = 0;
+        int repeated = 0;
+        for (int row = 0; row < rows && (seen < SAMPLE_ROWS || repeated >= seen / 4); row++) {
+            if (absent(row)) {
+                continue;
+            }
+            seen++;
+            hash.reset();
+            hash.update(bytes, start(row), length(row));
+            int slot = (int) hash.getValue() & (DICTIONARY_SLOTS - 1);
+            int other = slots[slot] - 1;
+            if (other >= 0
+                    && Arrays.equals(
+                            bytes,
+                            start(other),
+                            start(other + 1),
+                            bytes,
+                            start(row),
+                            start(row + 1))) {
+                originals[row] = other;
+                repeated++;
+            } else {
+                slots[slot] = row + 1;
+            }
+        }
+        return originals;
     }
 
     /** Releases the buffer if it is oversized, which discards the loaded rows. */

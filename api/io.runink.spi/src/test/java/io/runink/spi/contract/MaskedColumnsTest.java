@@ -10,6 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.FieldVector;
@@ -141,6 +144,49 @@ final class MaskedColumnsTest {
                 assertThat(key.open(token.getBytes(StandardCharsets.US_ASCII)))
                         .contains(value.getBytes(StandardCharsets.US_ASCII));
             }
+        }
+    }
+
+    /** Few values repeat in the largest set, where slots collide and the search ends early. */
+    @Test
+    void repeatedValuesAreMaskedAndCheckedLikeSingleOnes() {
+        for (int distinct : List.of(3, 900, 100_000)) {
+            @Nullable String[] values =
+                    new Random(distinct)
+                            .ints(3_000, 0, distinct)
+                            .mapToObj(it ->
+                                    it % 7 == 0
+                                            ? null
+                                            : Integer.toString(it).repeat(it % 5 == 1 ? 0 : 2))
+                            .toArray(String[]::new);
+            for (Masking masking : List.of(Masking.PSEUDONYM, Masking.TOKENIZE)) {
+                List<@Nullable String> together = masked("string", masking, null, values);
+                for (int row = 0; row < values.length; row += 23) {
+                    assertThat(together.get(row))
+                            .isEqualTo(masked("string", masking, null, values[row]).getFirst());
+                }
+            }
+            assertOddValuesAreReported(values);
+        }
+    }
+
+    private static void assertOddValuesAreReported(@Nullable String[] values) {
+        try (BufferAllocator allocator = new RootAllocator();
+                FieldVector vector = column(DataType.parse("string"), allocator, values)) {
+            TextColumn text = new TextColumn();
+            text.load((VarCharVector) vector, values.length);
+            IntPredicate even = row -> text.string(row).matches(".*[02468]");
+            List<Integer> reported = new ArrayList<>();
+
+            text.check(even, reported::add);
+
+            assertThat(reported)
+                    .isNotEmpty()
+                    .isEqualTo(
+                            IntStream.range(0, values.length)
+                                    .filter(row -> values[row] != null && !even.test(row))
+                                    .boxed()
+                                    .toList());
         }
     }
 }

@@ -25,13 +25,9 @@ final class FormatCheck implements Check {
     @Override
     public void evaluate(CheckBatch batch, Violations violations) {
         text.load(batch.text(column), batch.rows());
-        for (int row = 0; row < batch.rows(); row++) {
-            int from = text.start(row);
-            if (!text.absent(row)
-                    && !format.test().holds(text.bytes(), from, from + text.length(row))) {
-                violations.add(row);
-            }
-        }
+        text.check(
+                row -> format.test().holds(text.bytes(), text.start(row), text.start(row + 1)),
+                violations);
         text.release();
     }
 }

@@ -36,11 +36,7 @@ final class PatternCheck implements Check {
     @Override
     public void evaluate(CheckBatch batch, Violations violations) {
         text.load(batch.text(column), batch.rows());
-        for (int row = 0; row < batch.rows(); row++) {
-            if (!text.absent(row) && !matches(text.start(row), text.length(row))) {
-                violations.add(row);
-            }
-        }
+        text.check(row -> matches(text.start(row), text.length(row)), violations);
         text.release();
     }
 
