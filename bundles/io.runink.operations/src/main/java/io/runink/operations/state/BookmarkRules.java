@@ -9,8 +9,6 @@ import java.util.Optional;
 /** Decides which changes of one input a reader's bookmark may have passed. Has no side effects. */
 record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
 
-    static final String APPENDED_AGAIN = " may have rewritten rows, which a run has appended again";
-
     /** Returns the rows that the reader has missed because of a gap that has ended, if any. */
     Optional<MissedRows> repaired(Period gap) {
         if (gap.until().equals(StateRules.OPEN)
@@ -52,7 +50,9 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
         Instant read = new Receipts(use().jobs(), input).after(rewrite.until());
         boolean imminent = read.equals(StateRules.OPEN);
         String reason =
-                imminent ? " may have rewritten rows, which it has already read" : APPENDED_AGAIN;
+                imminent
+                        ? " may have rewritten rows, which it has already read"
+                        : " may have rewritten rows, which a run has appended again";
         return new MissedRows(
                 rewrite,
                 edge.subject() + reason,

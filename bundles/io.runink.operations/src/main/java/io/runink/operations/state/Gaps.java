@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Follows repairs downstream. A gap is a period in which a job's outputs lacked repaired rows. */
@@ -78,7 +77,7 @@ final class Gaps {
                 BookmarkRules rules = new BookmarkRules(job, edge, input);
                 of(edge).forEach(it -> followRepair(rules, it));
                 if (input.byWatermark() || passesOn(job, input)) {
-                    late(edge).forEach(it -> followLate(rules, it));
+                    late(edge, input).forEach(it -> followLate(rules, it));
                 }
                 if (input.byChange(edge.writer().footprint())) {
                     List.copyOf(entry(rewritten, edge.writer()))
@@ -87,7 +86,7 @@ final class Gaps {
                 rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
             }
         }
-        if (job.footprint().appends()) {
+        if (job.footprint().appends() && readsInbox(job, edges)) {
             addRepeatedFiles(job);
         }
         entry(gaps, job).addAll(entry(endedElsewhere, job));
@@ -100,31 +99,28 @@ final class Gaps {
 
     /** A refresh must not rebuild such outputs, because files of an inbox are often archived. */
     private void addRepeatedFiles(Job job) {
-        List<Period> runs =
-                job.regular().flatMap(it -> it.irregular().repeated().from(Instant.MIN)).toList();
-        if (runs.isEmpty()) {
-            return;
-        }
         BookmarkUse use = job.bookmarkUse();
-        Set<Instant> explained =
-                missed(job).stream()
-                        .filter(it -> it.reason().endsWith(BookmarkRules.APPENDED_AGAIN))
-                        .map(it -> use.firstBuildAfter(it.period().until()))
-                        .collect(Collectors.toSet());
-        for (Period run : runs) {
-            if (!explained.contains(run.until())) {
-                MissedRows rows =
-                        new MissedRows(
-                                run,
-                                "a run has appended the rows of a changed file again",
-                                false,
-                                false,
-                                use.rereadAfter(run.until()),
-                                job.acceptedAfter(run.until()));
-                addMissed(job, rows, rows.gap());
-                entry(gaps, job).add(rows.gap());
-            }
+        for (Period run :
+                job.regular().flatMap(it -> it.irregular().repeated().from(Instant.MIN)).toList()) {
+            MissedRows rows =
+                    new MissedRows(
+                            run,
+                            "a run has appended the rows of a changed file again",
+                            false,
+                            false,
+                            use.rereadAfter(run.until()),
+                            job.acceptedAfter(run.until()));
+            addMissed(job, rows, rows.gap());
+            entry(gaps, job).add(rows.gap());
         }
+    }
+
+    /** The files that a pipeline replaces are left to {@link #rewrites}. */
+    private static boolean readsInbox(Job job, List<JobGraph.Edge> edges) {
+        return job.footprint().inputs().stream()
+                .filter(Footprint.Input::newFiles)
+                .anyMatch(input ->
+                        edges.stream().noneMatch(it -> it.replaced() && input.equals(it.input())));
     }
 
     /** The regular runs of a pipeline without partitions rewrite its rows by design. */
@@ -210,7 +206,7 @@ final class Gaps {
      * Rows are late if a past partition wrote them, a run that went back, or one that followed a
      * failure or a delay.
      */
-    private Set<Period> late(JobGraph.Edge edge) {
+    private Set<Period> late(JobGraph.Edge edge, Footprint.Input input) {
         Job writer = edge.writer();
         Set<Period> all = new HashSet<>(entry(late, writer));
         Instant restarted = writer.rewound();
@@ -224,8 +220,7 @@ final class Gaps {
         writer.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
         writer.footprint().inputs().stream()
                 .filter(Footprint.Input::incremental)
-                .flatMap(it -> Receipts.delays(writer, it))
-                .forEach(all::add);
+                .forEach(it -> all.addAll(Receipts.delays(writer, it, input)));
         if (writer.overtaken.isBefore(edge.changed())) {
             all.add(new Period(writer.overtaken, edge.changed()));
         }

@@ -30,16 +30,21 @@ final class InputFiles {
         return (read != null
                         && !input.incremental()
                         && !files.isEmpty()
-                        && (replaced(files, read) || redirected(files, run.from())))
+                        && (replaced(files, read)
+                                || (!input.partitioned() && redirected(files, run.from()))))
                 || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
     }
 
-    /** Swapping a directory or a link changes the time of no file. */
+    /**
+     * Swapping a directory or a link changes the time of no file. Tools that restore the time of a
+     * directory look like this too, so a delivery would outdate all partitions if they counted.
+     */
     private static boolean redirected(List<Path> files, Instant read) {
         Set<Path> seen = new HashSet<>();
         for (Path file : files) {
             for (Path it = file; it != null && seen.add(it); it = it.getParent()) {
-                if (movedAfter(it, read)) {
+                if ((it.equals(file.getParent()) || Files.isSymbolicLink(it))
+                        && movedAfter(it, read)) {
                     return true;
                 }
             }

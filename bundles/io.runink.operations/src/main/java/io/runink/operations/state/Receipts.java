@@ -7,14 +7,17 @@ import io.runink.service.history.Timeline;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Decides which run receives a change of an input, given that sources can defer rows. */
 record Receipts(List<Job> jobs, Footprint.Input input) {
+
+    /** A source with local times also holds back the hour that repeats when clocks are set back. */
+    private static final Duration REPEATED_HOUR = Duration.ofHours(1);
 
     /** Returns the receipts of all jobs that share the bookmark of a reader. */
     static Receipts of(Job reader, Footprint.Input input) {
@@ -50,13 +53,33 @@ record Receipts(List<Job> jobs, Footprint.Input input) {
                 : RunGroup.NEVER;
     }
 
-    /** Returns the periods in which something other than the expected lag has held rows back. */
-    static Stream<Period> delays(Job job, Footprint.Input input) {
-        Receipts all = of(job, input);
-        return job.regular()
-                .filter(_ -> all.lag().isEmpty())
-                .flatMap(it -> all.deferrals(it).from(Instant.MIN))
-                .map(it -> new Period(it.from(), all.after(it.from())));
+    /**
+     * Returns the periods in which an open transaction may have held a writer's rows back for
+     * longer than a reader's lag.
+     */
+    static List<Period> delays(Job writer, Footprint.Input source, Footprint.Input reader) {
+        Receipts all = of(writer, source);
+        List<Period> delays = new ArrayList<>();
+        if (lag(source).isPresent()) {
+            return delays;
+        }
+        Instant received = RunGroup.NEVER;
+        for (Instant start :
+                writer.regular()
+                        .flatMap(it -> all.deferrals(it).from(Instant.MIN))
+                        .map(Period::from)
+                        .sorted()
+                        .toList()) {
+            if (!start.isBefore(received)) {
+                received = all.after(start);
+                Duration longest =
+                        Duration.between(all.lastStart(start, RunGroup::periods), received);
+                if (longest.compareTo(lag(reader).orElse(Duration.ZERO)) > 0) {
+                    delays.add(new Period(start, received));
+                }
+            }
+        }
+        return delays;
     }
 
     private Instant lastStart(Instant time, Function<RunGroup, Timeline> runs) {
@@ -87,11 +110,13 @@ record Receipts(List<Job> jobs, Footprint.Input input) {
     /** Every run defers some rows of a busy table, but none that are older than the lag. */
     private boolean receives(RunGroup runs, Period run, Instant written) {
         return !deferrals(runs).contains(run)
-                || lag().filter(it -> Duration.between(written, run.from()).compareTo(it) >= 0)
+                || lag(input)
+                        .map(REPEATED_HOUR::plus)
+                        .filter(it -> Duration.between(written, run.from()).compareTo(it) >= 0)
                         .isPresent();
     }
 
-    private Optional<Duration> lag() {
+    private static Optional<Duration> lag(Footprint.Input input) {
         try {
             return input.source().options().getOrDefault("lag", List.of()).stream()
                     .findFirst()

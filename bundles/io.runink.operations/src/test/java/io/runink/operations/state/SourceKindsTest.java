@@ -6,7 +6,9 @@ import io.runink.api.dag.Node;
 import io.runink.operations.state.SimulatedPipeline.Reads;
 import io.runink.operations.state.SimulatedPipeline.Shape;
 import io.runink.service.history.WriteEffect;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,16 +70,7 @@ final class SourceKindsTest {
             copy.run(0, false);
         }
         load.write(0, List.of(2), false, null);
-        Jobs jobs =
-                new Jobs(
-                        List.of(),
-                        Stream.of(load, copy).flatMap(it -> it.runs.values().stream()).toList(),
-                        it ->
-                                Optional.of(
-                                        (it.scenario().equals("load") ? load : copy)
-                                                .footprint("")));
-
-        assertThat(StateRules.of(new JobGraph(jobs.all()), (_, _) -> false).values())
+        assertThat(states(load, copy))
                 .extracting(JobState::needsReread)
                 .containsExactly(false, reread);
     }
@@ -90,5 +83,37 @@ final class SourceKindsTest {
                 source,
                 null,
                 () -> now = now.plusSeconds(1));
+    }
+
+    /** The lag of a simulated reader is one day. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "25, true"})
+    void onlyADelayBeyondTheLagOfAReaderNeedsAReread(int hours, boolean reread) {
+        SimulatedPipeline load = pipeline("load", Reads.ALL, null);
+        SimulatedPipeline stage = pipeline("stage", Reads.CHANGED, load);
+        SimulatedPipeline copy = pipeline("copy", Reads.NEW, stage);
+        stage.run(0, false);
+        load.write(0, List.of(1), false, null);
+        stage.runDeferring(0);
+        now = now.plus(Duration.ofHours(hours));
+        copy.run(0, false);
+        stage.run(0, false);
+
+        assertThat(states(load, stage, copy))
+                .extracting(JobState::needsReread)
+                .containsExactly(false, false, reread);
+    }
+
+    private static Collection<JobState> states(SimulatedPipeline... pipelines) {
+        Jobs jobs =
+                new Jobs(
+                        List.of(),
+                        Stream.of(pipelines).flatMap(it -> it.runs.values().stream()).toList(),
+                        run ->
+                                Stream.of(pipelines)
+                                        .filter(it -> it.name.equals(run.scenario()))
+                                        .findFirst()
+                                        .map(it -> it.footprint("")));
+        return StateRules.of(new JobGraph(jobs.all()), (_, _) -> false).values();
     }
 }

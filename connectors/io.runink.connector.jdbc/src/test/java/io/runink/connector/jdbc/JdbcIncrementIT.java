@@ -140,4 +140,15 @@ final class JdbcIncrementIT {
             assertThat(next(it, "clocks", options)).isEmpty();
         }
     }
+
+    @Test
+    void parallelReadersReportRowsWithinTheLag() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE recent (id int PRIMARY KEY, at timestamp(6) NOT NULL)",
+                "INSERT INTO recent VALUES (1, '2001-01-01'), (2, now(6))");
+
+        assertThat(next(BOTH.getFirst(), "recent", "since=at", "lag=30m", "readers=2"))
+                .containsExactly("1");
+        assertThat(deferred).extracting(Problem::code).containsOnly("RNK-JDBC-033");
+    }
 }

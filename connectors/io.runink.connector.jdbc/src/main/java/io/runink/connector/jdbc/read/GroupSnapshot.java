@@ -138,6 +138,7 @@ public final class GroupSnapshot implements SourceGroup {
             }
             Relation relation = Relation.find(connection, address, member);
             new CatalogEntries(connection, address).reportUnread(member, read);
+            filter.reportLagging(connection, member, relation);
             reading = true;
             last =
                     new ResultReader(

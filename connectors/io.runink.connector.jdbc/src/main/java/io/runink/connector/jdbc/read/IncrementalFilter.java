@@ -33,10 +33,11 @@ import java.util.regex.Pattern;
  *
  * @param condition the SQL condition
  * @param bookmark the bookmark for the next run, or empty if every run reads all rows
+ * @param lagging the SQL condition for rows that are within the lag, or empty if there can be none
  */
-record IncrementalFilter(String condition, String bookmark) {
+record IncrementalFilter(String condition, String bookmark, String lagging) {
 
-    private static final IncrementalFilter ALL = new IncrementalFilter("1 = 1", "");
+    private static final IncrementalFilter ALL = new IncrementalFilter("1 = 1", "", "");
 
     /** Matches a bookmark: the column's time zone, and the end of the range that was read. */
     private static final Pattern BOOKMARK =
@@ -69,9 +70,11 @@ record IncrementalFilter(String condition, String bookmark) {
                 TIME.format(HighWatermark.of(now.minus(delay).minus(wanted.lag()), wanted.zone()));
         String clock = TIME.format(now.atZone(wanted.zone()));
         if (context.bookmark().isEmpty()) {
-            reportLagging(connection, context, relation, column, end, clock);
+
             return new IncrementalFilter(
-                    column + " <= " + moment(relation, end), bookmark(wanted, end));
+                    column + " <= " + moment(relation, end),
+                    bookmark(wanted, end),
+                    lagging(relation, column, end, clock));
         }
         Matcher last = BOOKMARK.matcher(context.bookmark());
         if (!last.matches() || !last.group(1).equals(wanted.zone().getId())) {
@@ -94,7 +97,7 @@ record IncrementalFilter(String condition, String bookmark) {
         }
         // A greater lag or delay must not cause rows to be read twice.
         String until = clockBehind || end.compareTo(begin) > 0 ? end : begin;
-        reportLagging(connection, context, relation, column, until, clock);
+
         String lower =
                 column
                         + " > "
@@ -103,28 +106,26 @@ record IncrementalFilter(String condition, String bookmark) {
                                 .orElse("");
         return new IncrementalFilter(
                 "(" + lower + ") AND " + column + " <= " + moment(relation, until),
-                bookmark(wanted, until));
+                bookmark(wanted, until),
+                lagging(relation, column, until, clock));
     }
 
     /** Rows with a future time do not count, because no wait for the lag would deliver them. */
-    private static void reportLagging(
-            Connection connection,
-            SourceContext context,
-            Relation relation,
-            String column,
-            String end,
-            String clock)
+    private static String lagging(Relation relation, String column, String end, String clock) {
+        return end.compareTo(clock) >= 0
+                ? ""
+                : "%s > %s AND %s <= %s"
+                        .formatted(column, moment(relation, end), column, moment(relation, clock));
+    }
+
+    /**
+     * Warns about rows within the lag. Outside a snapshot, SQL Server would wait for their writers.
+     */
+    void reportLagging(Connection snapshot, SourceContext context, Relation relation)
             throws SQLException {
-        String select =
-                "SELECT 1 FROM %s WHERE %s > %s AND %s <= %s"
-                        .formatted(
-                                relation.from(),
-                                column,
-                                moment(relation, end),
-                                column,
-                                moment(relation, clock));
-        if (end.compareTo(clock) < 0
-                && Connections.ask(connection, select, relation.arguments()).isPresent()) {
+        String select = "SELECT 1 FROM " + relation.from() + " WHERE " + lagging;
+        if (!lagging.isEmpty()
+                && Connections.ask(snapshot, select, relation.arguments()).isPresent()) {
             SourceOptions.reportLagging(context, relation.address());
         }
     }

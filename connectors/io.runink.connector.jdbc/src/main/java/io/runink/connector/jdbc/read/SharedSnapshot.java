@@ -115,7 +115,7 @@ public final class SharedSnapshot implements SplitSource {
             long from = Long.parseLong(share.get(0));
             long to = Long.parseLong(share.get(1));
             KeyRanges range = new KeyRanges(column, from, to, Math.max(1, to - from + 1));
-            IncrementalFilter filter = new IncrementalFilter(share.get(2), "");
+            IncrementalFilter filter = new IncrementalFilter(share.get(2), "", "");
             return Optional.of(new Plan(relation, relation.select(context), filter, range, null));
         }
         if (staysLocked(context)) {
@@ -131,9 +131,14 @@ public final class SharedSnapshot implements SplitSource {
         TableLock lock = new TableLock(login);
         try {
             begin(address, column, connections);
-            ranges = KeyRanges.of(first, relation, key.get(), splitKeys);
+            Optional<KeyRanges> found = KeyRanges.of(first, relation, key.get(), splitKeys);
+            if (!staysLocked(context)) {
+                lock.release();
+            }
+            increment.reportLagging(first, context, relation);
+            ranges = found;
         } finally {
-            if (ranges.isEmpty() || !staysLocked(context)) {
+            if (ranges.isEmpty()) {
                 lock.release();
             }
         }
