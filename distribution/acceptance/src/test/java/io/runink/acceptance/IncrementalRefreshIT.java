@@ -238,7 +238,7 @@ final class IncrementalRefreshIT extends ItemPipelines {
         runi.write("in/1.csv", "id,amount,version\n1,5,1\n2,7,1\n");
 
         assertThat(herd.run("refresh", "--repeat", "Load").exits(1).out())
-                .contains("a changed file again", "--accept 'Load'");
+                .contains("it has run, but a changed file", "--accept 'Load'");
         load();
 
         assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "1,5", "2,7");
@@ -261,5 +261,18 @@ final class IncrementalRefreshIT extends ItemPipelines {
 
         herd.json("refresh");
         assertThat(written("")).containsExactly("1,4");
+    }
+
+    @Test
+    void aDirectoryThatIsMovedIntoAnInboxIsAChange() throws Exception {
+        scenario("\"csv://in/*/*.csv\", since=\"modified\"", TARGET + "\"upsert\"");
+        runi.write("prepared/2.csv", "id,amount,version\n2,7,1\n");
+        runi.write("in/a/1.csv", "id,amount,version\n1,5,1\n");
+        load();
+
+        Files.move(folder.resolve("prepared"), folder.resolve("in/b"));
+
+        herd.json("refresh");
+        assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,7");
     }
 }

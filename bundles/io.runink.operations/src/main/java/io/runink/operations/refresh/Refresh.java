@@ -377,6 +377,9 @@ public final class Refresh {
                     job.activity() == Job.Activity.NEEDS_USER
                             ? "a run waits for a user or for a server; see 'runi today'"
                             : reason;
+        } else if (run.isPresent() && state.needsReread() && job.footprint().appends()) {
+            outcome = RefreshOutcome.UNCONFIRMED;
+            caution = Rerun.of(job, List.of(), snapshot).caution(job, snapshot);
         } else if (started.contains(job.key())) {
             outcome = notStarted;
             reason = Rerun.skipped(job).map(it -> "its workflow skipped it: " + it).orElse(reason);
@@ -388,6 +391,9 @@ public final class Refresh {
                             ? notStarted
                             : RefreshOutcome.UNCONFIRMED;
         }
-        return step(job, reason, caution, outcome);
+        boolean unfinished =
+                outcome == RefreshOutcome.BLOCKED || outcome == RefreshOutcome.UNCONFIRMED;
+        String prefix = unfinished && run.isPresent() ? "it has run, but " : "";
+        return step(job, prefix + reason, caution, outcome);
     }
 }

@@ -105,7 +105,7 @@ final class Gaps {
             MissedRows rows =
                     new MissedRows(
                             run,
-                            "a run has appended the rows of a changed file again",
+                            "a changed file was appended again (RNK-STORAGE-007)",
                             false,
                             false,
                             use.rereadAfter(run.until()),

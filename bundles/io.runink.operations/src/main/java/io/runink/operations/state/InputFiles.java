@@ -27,11 +27,8 @@ final class InputFiles {
     static boolean differ(Footprint.Input input, EndedRun run) {
         List<Path> files = of(input);
         EndedRun.Read read = run.inputs().get(input.source().name());
-        return (read != null
-                        && !input.incremental()
-                        && !files.isEmpty()
-                        && (replaced(files, read)
-                                || (!input.partitioned() && redirected(files, run.from()))))
+        return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
+                || (!input.partitioned() && redirected(files, run.from()))
                 || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
     }
 
