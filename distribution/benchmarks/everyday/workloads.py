@@ -117,6 +117,7 @@ ADDITIONAL = [
         None,
         tables=("wide",),
     ),
+    Workload("sort-1gib", [f'{EVERYDAY[4].steps[0]}, @requires(memory="1 GiB")'], SORT, None),
     sql("sql-sort", SORT, "orders"),
     sql("sql-join", JOIN, *SHOP),
 ]

@@ -1,6 +1,6 @@
 package io.runink.spi.spill;
 
-/** A scratch file that supports appending and random-access reads. Used by one thread. */
+/** A scratch file that supports appending and random-access reads. Used by one thread at a time. */
 public interface SpillFile extends AutoCloseable {
 
     /**

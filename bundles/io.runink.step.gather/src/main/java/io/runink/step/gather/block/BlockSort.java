@@ -23,6 +23,23 @@ public final class BlockSort implements AutoCloseable {
     /** Each run also has a read buffer of 64 KiB. */
     private static final int MERGED_RUNS_MAX = 256;
 
+    /** Shorter runs take little more time to write than a thread takes to start. */
+    private static final long OVERLAPPED_BYTES_MIN = 256 << 10;
+
+    /**
+     * The first run of a sort that has at least twice this memory. In a run of gigabytes, a row
+     * costs more than sorting it in a short run and merging it.
+     */
+    private static final long FIRST_RUN_BYTES = 384L << 20;
+
+    /** The number of later runs that would fill the memory of such a sort. */
+    private static final int RUNS_IN_MEMORY = 16;
+
+    private final boolean overlaps;
+
+    /** The memory for each run after the first. */
+    private final long runBytes;
+
     private final StepContext context;
     private final BlockLayout layout;
     private final List<KeyPart> key;
@@ -32,6 +49,9 @@ public final class BlockSort implements AutoCloseable {
 
     private final Deque<Run> runs = new ArrayDeque<>();
     private int largestBlock;
+
+    /** While it writes a run, no other thread uses the file or the list of runs. */
+    private final BackgroundWriter background = new BackgroundWriter();
 
     /** A sorted range of the file, and the memory for reading it. */
     record Run(long from, long to, int largestBlock) {}
@@ -46,8 +66,18 @@ public final class BlockSort implements AutoCloseable {
         this.layout = layout;
         this.key = key;
 
-        store = new BlockStore(layout, context.memoryBytes());
-        file = new RowFile(context.spill());
+        long memory = context.memoryBytes();
+        overlaps = memory >= OVERLAPPED_BYTES_MIN;
+        if (memory >= 2 * FIRST_RUN_BYTES) {
+            runBytes = memory / RUNS_IN_MEMORY;
+            store = new BlockStore(layout, FIRST_RUN_BYTES);
+            long retained = memory - 2 * runBytes;
+            file = new RowFile(() -> new OverflowFile(retained, context.spill()));
+        } else {
+            runBytes = overlaps ? memory / 2 : memory;
+            store = new BlockStore(layout, memory);
+            file = new RowFile(context.spill());
+        }
         input =
                 new BlockInput(
                         context,
@@ -64,13 +94,26 @@ public final class BlockSort implements AutoCloseable {
         input.add(batch);
     }
 
+    /** Ends a run. After the first, one run is filled while the previous one is written. */
     private void spill() throws IOException {
-        writeRun(this::sortStore);
-        store.close();
-        store = new BlockStore(layout, context.memoryBytes());
+        background.await();
+
+        BlockStore full = store;
+        store = new BlockStore(layout, runBytes);
+        if (overlaps && !runs.isEmpty()) {
+            background.start(() -> writeAndClose(full));
+        } else {
+            writeAndClose(full);
+        }
     }
 
-    private void sortStore(RunMerge.Sink sink) throws IOException {
+    private void writeAndClose(BlockStore full) throws IOException {
+        try (full) {
+            writeRun(sink -> sort(full, sink));
+        }
+    }
+
+    private void sort(BlockStore store, RunMerge.Sink sink) throws IOException {
         int[] rows = new int[Blocks.CACHED_ROWS];
         try (SortedRows sorted = new SortedRows(store, key)) {
             for (int from = 0; from < store.rows(); from += rows.length) {
@@ -120,9 +163,11 @@ public final class BlockSort implements AutoCloseable {
      */
     public void emit(int[] places, StepOutput output) throws IOException {
         input.flush();
-        Sorted sorted = this::sortStore;
+        background.await();
+        Sorted sorted = sink -> sort(store, sink);
         if (!runs.isEmpty()) {
             spill();
+            background.await();
             List<List<Run>> groups = takeGroups();
             while (groups.size() > 1) {
                 try (RowFile from = file) {
@@ -167,6 +212,7 @@ public final class BlockSort implements AutoCloseable {
 
     @Override
     public void close() {
+        background.close();
         input.close();
         store.close();
         file.close();
