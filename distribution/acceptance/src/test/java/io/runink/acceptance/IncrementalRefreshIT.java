@@ -265,8 +265,8 @@ final class IncrementalRefreshIT extends ItemPipelines {
 
     @Test
     void aDirectoryThatIsMovedIntoAnInboxIsAChange() throws Exception {
-        scenario("\"csv://in/*/*.csv\", since=\"modified\"", TARGET + "\"upsert\"");
-        runi.write("prepared/2.csv", "id,amount,version\n2,7,1\n");
+        scenario("\"csv://in/**/*.csv\", since=\"modified\"", TARGET + "\"upsert\"");
+        runi.write("prepared/day/2.csv", "id,amount,version\n2,7,1\n");
         runi.write("in/a/1.csv", "id,amount,version\n1,5,1\n");
         load();
 

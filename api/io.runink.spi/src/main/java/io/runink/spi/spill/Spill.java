@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * Anonymous scratch space on disk for one slice, released when the slice exits. No space is used
- * until a file is created. Used by one thread.
+ * until a file is created. Used by one thread at a time.
  */
 public interface Spill {
 

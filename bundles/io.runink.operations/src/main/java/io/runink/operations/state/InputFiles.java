@@ -28,7 +28,7 @@ final class InputFiles {
         List<Path> files = of(input);
         EndedRun.Read read = run.inputs().get(input.source().name());
         return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
-                || (!input.partitioned() && redirected(files, run.from()))
+                || (!input.partitioned() && redirected(input, files, run.from()))
                 || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
     }
 
@@ -36,12 +36,18 @@ final class InputFiles {
      * Swapping a directory or a link changes the time of no file. Tools that restore the time of a
      * directory look like this too, so a delivery would outdate all partitions if they counted.
      */
-    private static boolean redirected(List<Path> files, Instant read) {
+    private static boolean redirected(Footprint.Input input, List<Path> files, Instant read) {
+        Path root = DatasetUri.file(input.uri()).map(it -> it.path()).orElse(null);
+        while (root != null && !Files.isDirectory(root)) {
+            root = root.getParent();
+        }
+        if (root == null) {
+            return false;
+        }
         Set<Path> seen = new HashSet<>();
         for (Path file : files) {
             for (Path it = file; it != null && seen.add(it); it = it.getParent()) {
-                if ((it.equals(file.getParent()) || Files.isSymbolicLink(it))
-                        && movedAfter(it, read)) {
+                if ((it.startsWith(root) || Files.isSymbolicLink(it)) && movedAfter(it, read)) {
                     return true;
                 }
             }

@@ -44,6 +44,7 @@ import java.util.UUID;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.types.pojo.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a step on the rows that the engine shuffled to one task. The node's rules are evaluated in
@@ -69,6 +70,7 @@ public final class StepTask {
     private final QualityReport report = new QualityReport();
     private final SortedMap<Integer, String> files = new TreeMap<>();
     private String records = "";
+    private @Nullable PluginStep running;
 
     /** Creates a task that either runs the step or restores the order of its output. */
     public StepTask(
@@ -109,6 +111,9 @@ public final class StepTask {
         } catch (RuninkException e) {
             return PartAnswer.failed(e.problems(), report.rules(), 0, 0);
         } finally {
+            if (running != null) {
+                running.abandon();
+            }
             scratch.close();
         }
         allocator.close();
@@ -174,14 +179,10 @@ public final class StepTask {
                         allocator,
                         1,
                         plugins.stepSettings(step.step(), claim));
-        List<Stage> inputs =
+        running =
                 PluginStep.create(
-                                plugins.step(step.step()),
-                                context,
-                                rejectors,
-                                dag.nodes().size(),
-                                output)
-                        .inputs(step.inputs().size());
+                        plugins.step(step.step()), context, rejectors, dag.nodes().size(), output);
+        List<Stage> inputs = running.inputs(step.inputs().size());
         List<Stage> counted = new ArrayList<>();
         for (int i = 0; i < inputs.size(); i++) {
             counted.add(orders ? inputs.get(i) : counted(into.get(i), inputs.get(i)));

@@ -25,6 +25,7 @@ public final class PluginStep {
     private final PluginOutput output;
     private final NodeOutput nodeOutput;
     private int open;
+    private boolean closed;
 
     private PluginStep(String node, RowStep step, PluginOutput output, NodeOutput nodeOutput) {
         this.node = node;
@@ -77,6 +78,18 @@ public final class PluginStep {
         return IntStream.range(0, count).<Stage>mapToObj(Input::new).toList();
     }
 
+    /** Releases an unfinished step in a process that outlives a failure, such as an executor. */
+    public void abandon() {
+        if (!closed) {
+            closed = true;
+            try {
+                guarded(step::close);
+            } catch (IOException | RuntimeException e) {
+                // The caller reports the failure that left the step unfinished.
+            }
+        }
+    }
+
     private final class Input implements Stage {
 
         private final int index;
@@ -96,6 +109,7 @@ public final class PluginStep {
             guarded(() -> step.end(index, output));
             open--;
             if (open == 0) {
+                closed = true;
                 guarded(step::close);
                 nodeOutput.end();
             }

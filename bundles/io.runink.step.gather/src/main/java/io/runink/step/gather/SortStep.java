@@ -34,7 +34,7 @@ final class SortStep implements RowStep {
 
     @Override
     public void end(int input, StepOutput output) throws IOException {
-        sort.emit(places, output);
+        sort.emit(places, output::emit);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.runink.step.gather.block;
 
 import io.runink.spi.step.StepContext;
-import io.runink.spi.step.StepOutput;
 import io.runink.spill.KeyPart;
 import io.runink.spill.RowFile;
 import java.io.IOException;
@@ -35,11 +34,10 @@ public final class BlockSort implements AutoCloseable {
     /** The number of later runs that would fill the memory of such a sort. */
     private static final int RUNS_IN_MEMORY = 16;
 
-    private final boolean overlaps;
+    /** Whether it has enough memory to keep short runs in it. */
+    private final boolean retains;
 
-    /** The memory for each run after the first. */
-    private final long runBytes;
-
+    private final OverflowFile firstPass;
     private final StepContext context;
     private final BlockLayout layout;
     private final List<KeyPart> key;
@@ -62,22 +60,20 @@ public final class BlockSort implements AutoCloseable {
     }
 
     public BlockSort(StepContext context, BlockLayout layout, List<KeyPart> key) {
+        this(context, layout, key, FIRST_RUN_BYTES);
+    }
+
+    BlockSort(StepContext context, BlockLayout layout, List<KeyPart> key, long firstRunBytes) {
         this.context = context;
         this.layout = layout;
         this.key = key;
 
         long memory = context.memoryBytes();
-        overlaps = memory >= OVERLAPPED_BYTES_MIN;
-        if (memory >= 2 * FIRST_RUN_BYTES) {
-            runBytes = memory / RUNS_IN_MEMORY;
-            store = new BlockStore(layout, FIRST_RUN_BYTES);
-            long retained = memory - 2 * runBytes;
-            file = new RowFile(() -> new OverflowFile(retained, context.spill()));
-        } else {
-            runBytes = overlaps ? memory / 2 : memory;
-            store = new BlockStore(layout, memory);
-            file = new RowFile(context.spill());
-        }
+        retains = memory >= 2 * firstRunBytes;
+        store = new BlockStore(layout, retains ? firstRunBytes : memory);
+        long unsorted = Math.max(firstRunBytes, 2 * (memory / RUNS_IN_MEMORY));
+        firstPass = new OverflowFile(retains ? memory - unsorted : 0, context.spill());
+        file = new RowFile(() -> firstPass);
         input =
                 new BlockInput(
                         context,
@@ -99,7 +95,10 @@ public final class BlockSort implements AutoCloseable {
         background.await();
 
         BlockStore full = store;
-        store = new BlockStore(layout, runBytes);
+        boolean overlaps = context.memoryBytes() >= OVERLAPPED_BYTES_MIN;
+        // Runs on disk are long, because a second merge pass would double the scratch space.
+        int shares = retains && !firstPass.spilled() ? RUNS_IN_MEMORY : overlaps ? 2 : 1;
+        store = new BlockStore(layout, context.memoryBytes() / shares);
         if (overlaps && !runs.isEmpty()) {
             background.start(() -> writeAndClose(full));
         } else {
@@ -128,10 +127,12 @@ public final class BlockSort implements AutoCloseable {
     private void writeRun(Sorted sorted) throws IOException {
         long from = file.position();
         largestBlock = 0;
+        // A run has half of the memory, so a merge must fit the blocks of twice as many.
+        int blockBytes = BlockLayout.blockBytes(context.memoryBytes()) / 2;
         BlockWriter blocks = new BlockWriter(layout, context.memoryBytes());
         gather(
                 sorted,
-                GatheredBatches.input(context, layout),
+                GatheredBatches.input(context, layout, blockBytes),
                 layout.identity(),
                 batch -> {
                     try (batch) {
@@ -161,7 +162,7 @@ public final class BlockSort implements AutoCloseable {
      *
      * @param places the output index of each input column, or -1
      */
-    public void emit(int[] places, StepOutput output) throws IOException {
+    public void emit(int[] places, GatheredBatches.Sink output) throws IOException {
         input.flush();
         background.await();
         Sorted sorted = sink -> sort(store, sink);
@@ -180,7 +181,7 @@ public final class BlockSort implements AutoCloseable {
             }
             sorted = merged(file, groups.getFirst());
         }
-        gather(sorted, GatheredBatches.output(context), places, output::emit);
+        gather(sorted, GatheredBatches.output(context), places, output);
     }
 
     /**

@@ -76,12 +76,12 @@ public final class GatheredBatches implements AutoCloseable {
      * Returns a builder for batches that have the stored columns of an input, and fit in a block.
      */
     public static GatheredBatches input(StepContext context, BlockLayout layout) {
+        return input(context, layout, BlockLayout.blockBytes(context.memoryBytes()));
+    }
+
+    static GatheredBatches input(StepContext context, BlockLayout layout, int bytes) {
         return new GatheredBatches(
-                layout.schema(),
-                context.allocator(),
-                layout.blockRows(),
-                BlockLayout.blockBytes(context.memoryBytes()),
-                true);
+                layout.schema(), context.allocator(), layout.blockRows(), bytes, true);
     }
 
     /** Adds up to {@link Blocks#CACHED_ROWS} rows. Columns that no part supplies are null. */

@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A file whose first bytes stay in off-heap memory. Only the rest needs scratch space. */
+/** A file that stays in off-heap memory up to a limit, and then moves to scratch space. */
 final class OverflowFile implements SpillFile {
 
     /** Two huge pages. */
     static final int CHUNK_BYTES = 4 << 20;
+
+    private static final int PIECE_BYTES = CHUNK_BYTES / 64;
 
     private final long retained;
     private final Spill spill;
@@ -25,10 +27,23 @@ final class OverflowFile implements SpillFile {
         this.spill = spill;
     }
 
+    /** Returns whether it has released its memory. */
+    boolean spilled() {
+        return disk != null;
+    }
+
     @Override
     public void append(byte[] bytes, int offset, int count) {
+        if (disk == null && length + count > retained) {
+            moveToDisk();
+        }
+        if (disk != null) {
+            disk.append(bytes, offset, count);
+            length += count;
+            return;
+        }
         int done = 0;
-        while (done < count && length < retained) {
+        while (done < count) {
             if (length % CHUNK_BYTES == 0) {
                 chunks.add(new OffHeapArray(CHUNK_BYTES));
             }
@@ -38,23 +53,32 @@ final class OverflowFile implements SpillFile {
             done += part;
             length += part;
         }
-        if (done < count) {
-            disk().append(bytes, offset + done, count - done);
-            length += count - done;
+    }
+
+    private void moveToDisk() {
+        SpillFile file = spill.create();
+        disk = file;
+        byte[] piece = new byte[PIECE_BYTES];
+        for (long position = 0; position < length; position += PIECE_BYTES) {
+            int count = (int) Math.min(PIECE_BYTES, length - position);
+            at(position).get(piece, 0, count);
+            file.append(piece, 0, count);
         }
+        chunks.forEach(OffHeapArray::close);
     }
 
     @Override
     public void read(long position, byte[] into, int offset, int count) {
+        if (disk != null) {
+            disk.read(position, into, offset, count);
+            return;
+        }
         int done = 0;
-        while (done < count && position + done < retained) {
+        while (done < count) {
             ByteBuffer chunk = at(position + done);
             int part = Math.min(count - done, chunk.remaining());
             chunk.get(into, offset + done, part);
             done += part;
-        }
-        if (done < count) {
-            disk().read(position + done - retained, into, offset + done, count - done);
         }
     }
 
@@ -62,13 +86,6 @@ final class OverflowFile implements SpillFile {
         return chunks.get((int) (position / CHUNK_BYTES))
                 .buffer()
                 .position((int) (position % CHUNK_BYTES));
-    }
-
-    private SpillFile disk() {
-        if (disk == null) {
-            disk = spill.create();
-        }
-        return disk;
     }
 
     @Override
