@@ -211,8 +211,8 @@ public final class FailureDiagnosis {
                         + " exceeded its memory limit of "
                         + plan.resources().memoryBytes() / (1024 * 1024)
                         + " MiB and was terminated",
-                "raise the limit with @requires(memory=\"…\"), or look for a step that accumulates"
-                        + " rows in memory");
+                "raise the limit with @requires(memory=\"…\") inside the tag of that source, step"
+                    + " or sink, or look for a step that accumulates rows in memory");
     }
 
     /**
