@@ -212,7 +212,7 @@ public final class FailureDiagnosis {
                         + plan.resources().memoryBytes() / (1024 * 1024)
                         + " MiB and was terminated",
                 "raise the limit with @requires(memory=\"…\") inside the tag of that source, step"
-                    + " or sink, or look for a step that accumulates rows in memory");
+                        + " or sink, or look for a step that accumulates rows in memory");
     }
 
     /**

@@ -58,11 +58,11 @@ final class Arrivals {
         if (earlier != null) {
             return earlier;
         }
-        List<Receipts> inputs =
+        List<DeferredRows> inputs =
                 graph.edges(job).stream()
                         .flatMap(it -> Stream.ofNullable(it.input()))
                         .distinct()
-                        .map(it -> Receipts.of(job, it))
+                        .map(it -> DeferredRows.of(job, it))
                         .toList();
         Instant available =
                 graph.edges(job).stream().map(this::of).reduce(RunGroup.NEVER, RunGroup::later);

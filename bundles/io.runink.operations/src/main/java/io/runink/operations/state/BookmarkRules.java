@@ -47,7 +47,7 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
 
     /** Describes the rows that an appending reader receives again after a rewrite. */
     MissedRows duplicated(Period rewrite) {
-        Instant read = new Receipts(use().jobs(), input).after(rewrite.until());
+        Instant read = new DeferredRows(use().jobs(), input).after(rewrite.until());
         boolean imminent = read.equals(StateRules.OPEN);
         String reason =
                 imminent
@@ -76,7 +76,7 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
 
     /** Returns when the reader, or a partition that shares its bookmark, received a change. */
     Instant received(Instant written) {
-        return Receipts.of(reader, input).after(written);
+        return DeferredRows.of(reader, input).after(written);
     }
 
     /** A partition that has its own bookmark reads only the rows of its period. */

@@ -178,7 +178,7 @@ final class Gaps {
         } else if (job.leavesToLatest(rules.input()) && job.ranDuring(gap)) {
             entry(endedElsewhere, job).add(new Period(gap.from(), rules.received(gap.until())));
         } else if (job.applies(rules.input()) || job.ranDuring(gap)) {
-            Instant received = new Receipts(List.of(job), rules.input()).after(gap.until());
+            Instant received = new DeferredRows(List.of(job), rules.input()).after(gap.until());
             entry(gaps, job).add(new Period(gap.from(), received));
         }
     }
@@ -220,7 +220,7 @@ final class Gaps {
         writer.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
         writer.footprint().inputs().stream()
                 .filter(Footprint.Input::incremental)
-                .forEach(it -> all.addAll(Receipts.delays(writer, it, input)));
+                .forEach(it -> all.addAll(DeferredRows.delays(writer, it, input)));
         if (writer.overtaken.isBefore(edge.changed())) {
             all.add(new Period(writer.overtaken, edge.changed()));
         }

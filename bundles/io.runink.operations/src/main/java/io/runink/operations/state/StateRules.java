@@ -202,8 +202,9 @@ final class StateRules {
             boolean repair =
                     gaps.of(edge).stream()
                             .map(Period::until)
-                            .anyMatch(it -> !it.equals(OPEN) && Receipts.awaits(job, input, it));
-            if (repair || Receipts.awaits(job, input, edge.changed())) {
+                            .anyMatch(
+                                    it -> !it.equals(OPEN) && DeferredRows.awaits(job, input, it));
+            if (repair || DeferredRows.awaits(job, input, edge.changed())) {
                 return because(
                         repair ? Cause.REPAIR : Cause.INPUT,
                         "%s has rows that the last run left to a later one; see 'runi runs show %s'"

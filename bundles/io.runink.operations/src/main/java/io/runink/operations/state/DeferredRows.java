@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Decides which run receives a change of an input, given that sources can defer rows. */
-record Receipts(List<Job> jobs, Footprint.Input input) {
+record DeferredRows(List<Job> jobs, Footprint.Input input) {
 
     /** A source with local times also holds back the hour that repeats when clocks are set back. */
     private static final Duration REPEATED_HOUR = Duration.ofHours(1);
 
-    /** Returns the receipts of all jobs that share the bookmark of a reader. */
-    static Receipts of(Job reader, Footprint.Input input) {
-        return new Receipts(reader.bookmarkUse().jobs(), input);
+    /** Considers all jobs that share the bookmark of a reader. */
+    static DeferredRows of(Job reader, Footprint.Input input) {
+        return new DeferredRows(reader.bookmarkUse().jobs(), input);
     }
 
     /**
@@ -58,7 +58,7 @@ record Receipts(List<Job> jobs, Footprint.Input input) {
      * longer than a reader's lag.
      */
     static List<Period> delays(Job writer, Footprint.Input source, Footprint.Input reader) {
-        Receipts all = of(writer, source);
+        DeferredRows all = of(writer, source);
         List<Period> delays = new ArrayList<>();
         if (lag(source).isPresent()) {
             return delays;
