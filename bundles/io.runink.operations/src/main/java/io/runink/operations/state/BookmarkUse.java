@@ -30,13 +30,6 @@ record BookmarkUse(List<Job> jobs, Job latest, Instant first, Instant last, Inst
         return jobs.stream().anyMatch(it -> it.ranDuring(period));
     }
 
-    Instant firstBuildAfter(Instant time) {
-        return jobs.stream()
-                .map(it -> it.firstBuildAfter(time))
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
-    }
-
     /**
      * Returns the end of the first run that read all rows after a time, or {@link StateRules#OPEN}.
      */
