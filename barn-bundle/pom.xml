@@ -61,6 +61,19 @@
       <artifactId>ratis-metrics-default</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Encrypts backups. The streaming cipher needs neither Protocol Buffers nor Gson. -->
+    <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+      <version>${tink.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>

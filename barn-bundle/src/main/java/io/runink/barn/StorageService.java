@@ -97,9 +97,19 @@ public final class StorageService implements ClusterStorage {
 
     @Override
     public BackupContents backup(Path file, boolean partial) {
+        return write(file, partial, false);
+    }
+
+    @Override
+    public BackupContents encryptedBackup(Path file, boolean partial) {
+        return write(file, partial, true);
+    }
+
+    private BackupContents write(Path file, boolean partial, boolean encrypt) {
         RaftBarn barn = barn();
         Optional<ClusterReplica> files = active();
-        try (BackupWriter backup = new BackupWriter(kernel.home(), file)) {
+        try (BackupWriter backup =
+                new BackupWriter(kernel.home(), file, encrypt ? need(Sealer.class) : null)) {
             barn.image();
             backup.state(barn.state(), need(DecisionLog.class));
             if (files.isPresent()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.barn.Facts;
+import io.runink.api.error.RuninkException;
 import io.runink.api.node.ClusterStorage.BackupContents;
 import io.runink.api.secret.Sealer;
 import io.runink.barn.backup.BackupReader;
@@ -26,11 +27,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BackupTest {
 
@@ -41,6 +47,7 @@ final class BackupTest {
     private static RaftBarn barn;
 
     @TempDir Path elsewhere;
+    private @Nullable Sealer encrypting;
 
     private record NamedKey(String name) implements Sealer {
         @Override
@@ -85,7 +92,7 @@ final class BackupTest {
     }
 
     private BackupContents backup(boolean partial, String... listed) throws IOException {
-        try (BackupWriter backup = new BackupWriter(home, file())) {
+        try (BackupWriter backup = new BackupWriter(home, file(), encrypting)) {
             backup.state(barn.state(), barn.log());
             backup.files();
             backup.expect(List.of(listed), List.of());
@@ -109,8 +116,11 @@ final class BackupTest {
                         });
     }
 
-    @Test
-    void aRestoredHomeHasTheStateFilesDecisionsAndKeysButNoFacts() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredHomeHasTheStateFilesDecisionsAndKeysButNoFacts(boolean encrypted)
+            throws IOException {
+        encrypting = encrypted ? KEY : null;
         long decisions = backup(false, ROWS).decisions();
         Files.writeString(
                 Files.createDirectories(elsewhere.resolve("quarantine")).resolve("own"), "");
@@ -130,7 +140,12 @@ final class BackupTest {
             assertThat(read).isNotEmpty().hasSize((int) decisions);
         }
         try (var archive = FileSystems.newFileSystem(file())) {
-            assertThat(Files.readString(archive.getPath("sealed/barn/ledger/accepted.keys")))
+            assertThat(
+                            Files.readString(
+                                    archive.getPath(
+                                            "sealed/barn/ledger/accepted.keys"
+                                                    + (encrypted ? ".enc" : "")),
+                                    ISO_8859_1))
                     .doesNotContain("private");
         }
     }
@@ -194,5 +209,44 @@ final class BackupTest {
         try (RaftBarn restored = RaftBarn.open(elsewhere.resolve("barn"), Samples.POLICIES)) {
             assertThat(restored.image().herds()).containsKey("farm");
         }
+    }
+
+    @Test
+    void anEncryptedBackupRevealsNoContentAndRequiresItsMasterKey() throws IOException {
+        encrypting = KEY;
+        assertThat(backup(false).encrypted()).isTrue();
+        try (ZipFile zip = new ZipFile(file().toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                assertThat(new String(zip.getInputStream(entry).readAllBytes(), ISO_8859_1))
+                        .doesNotContain("farm", ROWS);
+                assertThatThrownBy(() ->
+                                new InflaterInputStream(zip.getInputStream(entry)).readAllBytes())
+                        .isInstanceOf(IOException.class);
+            }
+        }
+        assertThatThrownBy(() -> restore(null)).hasMessageStartingWith("RNK-BARN-067");
+        assertThatThrownBy(() -> restore(new NamedKey("two")))
+                .hasMessageStartingWith("RNK-BARN-067");
+        assertThat(elsewhere.toFile().list()).containsExactly("backup");
+    }
+
+    @Test
+    void aChangedByteOfAnEncryptedBackupIsReportedOrHasNoEffect() throws IOException {
+        encrypting = KEY;
+        BackupContents contents = backup(false);
+        byte[] intact = Files.readAllBytes(file());
+        int reported = 0;
+        for (int at = 2; at < intact.length; at += 7) {
+            byte[] changed = intact.clone();
+            changed[at] ^= 1;
+            Files.write(file(), changed);
+            try {
+                assertThat(new BackupReader(file()).verify(KEY)).isEqualTo(contents);
+            } catch (RuninkException e) {
+                assertThat(e).hasMessageStartingWith("RNK-BARN-066");
+                reported++;
+            }
+        }
+        assertThat(reported).isGreaterThan(intact.length / 14);
     }
 }

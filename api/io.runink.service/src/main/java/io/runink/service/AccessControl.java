@@ -35,13 +35,32 @@ public record AccessControl(Services services) {
 
     /** Returns whether policies permit an action. Use it to filter lists, not to deny requests. */
     public boolean may(Principal who, Action action, String herd) {
-        return isOwner(who) || evaluate(who, action, herd, image()).permitted();
+        return isOwner(who) || evaluate(who, action, herd, "", image()).permitted();
     }
 
     /** Denies the request unless policies permit the action. */
     public void require(Principal who, Action action, String herd) {
         if (!isOwner(who)) {
-            permit(who, action, herd, image());
+            permit(who, action, herd, "", image());
+        }
+    }
+
+    /**
+     * Denies the request unless a user may have the kernel send a secret to an address of their
+     * choice. No grant of the herd limits that address, so this needs the right to change the
+     * secret.
+     *
+     * @param secret {@code HERD/NAME}
+     */
+    public void requireSecret(Principal who, String secret) {
+        if (!isOwner(who)) {
+            int slash = secret.indexOf('/');
+            permit(
+                    who,
+                    Action.SECRET_WRITE,
+                    secret.substring(0, slash),
+                    secret.substring(slash + 1),
+                    image());
         }
     }
 
@@ -52,8 +71,8 @@ public record AccessControl(Services services) {
         }
         BarnImage image = image();
         if (image.herds().keySet().stream()
-                .noneMatch(it -> evaluate(who, action, it, image).permitted())) {
-            permit(who, action, Policy.ALL, image);
+                .noneMatch(it -> evaluate(who, action, it, "", image).permitted())) {
+            permit(who, action, Policy.ALL, "", image);
         }
     }
 
@@ -71,7 +90,7 @@ public record AccessControl(Services services) {
             return;
         }
         BarnImage image = image();
-        String rule = permit(who, action, herd, image).rule();
+        String rule = permit(who, action, herd, "", image).rule();
         String on = resource.substring(0, Math.min(resource.length(), RESOURCE_CHARS_MAX));
         try {
             submit(
@@ -126,8 +145,8 @@ public record AccessControl(Services services) {
         return error;
     }
 
-    private Verdict permit(Principal who, Action action, String herd, BarnImage image) {
-        Verdict verdict = evaluate(who, action, herd, image);
+    private Verdict permit(Principal who, Action action, String herd, String on, BarnImage image) {
+        Verdict verdict = evaluate(who, action, herd, on, image);
         if (!verdict.permitted()) {
             recordDenial(who, action.text(), known(herd, image), verdict.rule());
             throw ServiceError.FORBIDDEN.exception(
@@ -165,10 +184,11 @@ public record AccessControl(Services services) {
         return services.need(Barn.class).image();
     }
 
-    private Verdict evaluate(Principal who, Action action, String herd, BarnImage image) {
+    private Verdict evaluate(
+            Principal who, Action action, String herd, String on, BarnImage image) {
         return services.need(Authorizer.class)
                 .judge(
-                        new AccessRequest(who, action, herd, "", Instant.now()),
+                        new AccessRequest(who, action, herd, on, Instant.now()),
                         image.governance().policies());
     }
 }

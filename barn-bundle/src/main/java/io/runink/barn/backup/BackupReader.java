@@ -7,7 +7,6 @@ import io.runink.barn.decisionlog.DecisionLogFiles;
 import io.runink.barn.replica.ReplicaError;
 import io.runink.barn.state.Snapshot;
 import io.runink.barn.state.decision.BarnError;
-import io.runink.json.Json;
 import io.runink.ledger.Frontier;
 import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
@@ -29,9 +28,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies or restores a backup. One from an earlier version is only a snapshot. */
@@ -63,10 +60,10 @@ public record BackupReader(Path file) {
                     0,
                     List.of("everything except the Barn's state"));
         }
-        try (ZipFile zip = new ZipFile(file.toFile())) {
-            Manifest manifest = manifest(zip);
+        try (BackupArchive zip = new BackupArchive(file, sealer)) {
+            Manifest manifest = zip.manifest();
             for (Manifest.Entry entry : manifest.entries()) {
-                try (var in = new DigestInputStream(open(zip, entry.name()), Sha256.create())) {
+                try (var in = new DigestInputStream(zip.open(entry.name()), Sha256.create())) {
                     in.transferTo(OutputStream.nullOutputStream());
                     if (!HexFormat.of()
                             .formatHex(in.getMessageDigest().digest())
@@ -88,23 +85,9 @@ public record BackupReader(Path file) {
         }
     }
 
-    private Manifest manifest(ZipFile zip) throws IOException {
-        record Envelope(int v) {}
-        byte[] bytes = bytes(zip, Manifest.NAME);
-        if (!Sha256.hex(bytes).equals(zip.getComment())) {
-            throw damaged("its manifest does not match its SHA-256");
-        }
-        if (Json.read(bytes, Envelope.class).v() > Manifest.VERSION) {
-            throw BarnError.NEWER_FORMAT.exception(
-                    "backup '" + file + "' has a newer format",
-                    "use the version of Runink that wrote it, or a newer one");
-        }
-        return Json.read(bytes, Manifest.class);
-    }
-
-    private void verifyDecisions(ZipFile zip, Manifest manifest) throws IOException {
+    private void verifyDecisions(BackupArchive zip, Manifest manifest) throws IOException {
         Frontier expected =
-                Snapshot.parse(bytes(zip, Manifest.SNAPSHOT), file.toString())
+                Snapshot.parse(zip.bytes(Manifest.SNAPSHOT), file.toString())
                         .state()
                         .decisions()
                         .tree();
@@ -116,11 +99,11 @@ public record BackupReader(Path file) {
         }
     }
 
-    private void decisions(ZipFile zip, Consumer<String> each) throws IOException {
+    private void decisions(BackupArchive zip, Consumer<String> each) throws IOException {
         try (var lines =
                 new BufferedReader(
                         new InputStreamReader(
-                                open(zip, Manifest.DECISIONS), StandardCharsets.UTF_8))) {
+                                zip.open(Manifest.DECISIONS), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 each.accept(line);
             }
@@ -141,8 +124,8 @@ public record BackupReader(Path file) {
         return path;
     }
 
-    private byte[] unseal(ZipFile zip, String path, Sealer sealer) throws IOException {
-        String sealed = new String(bytes(zip, Manifest.SEALED + path), StandardCharsets.UTF_8);
+    private byte[] unseal(BackupArchive zip, String path, Sealer sealer) throws IOException {
+        String sealed = new String(zip.bytes(Manifest.SEALED + path), StandardCharsets.UTF_8);
         try {
             return sealer.unseal(BackupWriter.place(path), sealed);
         } catch (RuninkException e) {
@@ -172,7 +155,7 @@ public record BackupReader(Path file) {
         var _ = verify(sealer);
         Path unpacked = home.resolve("restoring");
         delete(unpacked);
-        try (ZipFile zip = new ZipFile(file.toFile())) {
+        try (BackupArchive zip = new BackupArchive(file, sealer)) {
             unpack(zip, Files.createDirectories(unpacked), sealer);
             Path former = barn.apply(unpacked.resolve(Manifest.SNAPSHOT));
             List<String> replaced = new ArrayList<>(Manifest.DIRECTORIES);
@@ -192,14 +175,14 @@ public record BackupReader(Path file) {
         }
     }
 
-    private void unpack(ZipFile zip, Path to, @Nullable Sealer sealer) throws IOException {
-        Files.write(to.resolve(Manifest.SNAPSHOT), bytes(zip, Manifest.SNAPSHOT));
+    private void unpack(BackupArchive zip, Path to, @Nullable Sealer sealer) throws IOException {
+        Files.write(to.resolve(Manifest.SNAPSHOT), zip.bytes(Manifest.SNAPSHOT));
         try (DecisionLogFiles log = new DecisionLogFiles(to.resolve(Manifest.LEDGER))) {
             log.restart(0);
             decisions(zip, it -> log.append(List.of(it)));
             log.force();
         }
-        for (Manifest.Entry entry : manifest(zip).entries()) {
+        for (Manifest.Entry entry : zip.manifest().entries()) {
             boolean plain = entry.name().startsWith(Manifest.HOME);
             if (!plain && !entry.name().startsWith(Manifest.SEALED)) {
                 continue;
@@ -207,7 +190,7 @@ public record BackupReader(Path file) {
             Path target = to.resolve(path(entry));
             Files.createDirectories(target.resolveSibling(""));
             if (plain) {
-                try (InputStream in = open(zip, entry.name())) {
+                try (InputStream in = zip.open(entry.name())) {
                     Files.copy(in, target);
                 }
                 Files.setLastModifiedTime(target, FileTime.fromMillis(entry.modified()));
@@ -240,23 +223,7 @@ public record BackupReader(Path file) {
         }
     }
 
-    private byte[] bytes(ZipFile zip, String name) throws IOException {
-        try (InputStream in = open(zip, name)) {
-            return in.readAllBytes();
-        }
-    }
-
-    private InputStream open(ZipFile zip, String name) throws IOException {
-        ZipEntry entry = zip.getEntry(name);
-        if (entry == null) {
-            throw damaged("'" + name + "' is missing");
-        }
-        return zip.getInputStream(entry);
-    }
-
     private RuninkException damaged(String reason) {
-        return ReplicaError.BACKUP_DAMAGED.exception(
-                "backup '" + file + "' is damaged: " + reason,
-                "nothing was changed; use another backup");
+        return BackupArchive.damaged(file, reason);
     }
 }

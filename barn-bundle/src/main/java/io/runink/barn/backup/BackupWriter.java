@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one backup. The file appears only when it is finished. */
 public final class BackupWriter implements AutoCloseable {
@@ -57,6 +58,7 @@ public final class BackupWriter implements AutoCloseable {
     private final ZipOutputStream zip;
     private final Map<String, Manifest.Entry> entries = new LinkedHashMap<>();
     private final Set<String> missing = new TreeSet<>();
+    private final @Nullable Encryption encryption;
     private long revision;
     private long decisions;
 
@@ -64,17 +66,22 @@ public final class BackupWriter implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Starts a backup in a temporary file that only its owner can read. */
-    public BackupWriter(Path home, Path file) throws IOException {
+    /**
+     * Starts a backup in a temporary file that only its owner can read.
+     *
+     * @param encrypting seals the key that encrypts all entries; null for readable entries
+     */
+    public BackupWriter(Path home, Path file, @Nullable Sealer encrypting) throws IOException {
         if (Files.exists(file)) {
             throw BarnError.FILES.exception(
                     "file '" + file + "' already exists", "specify another file name");
         }
+        this.encryption = encrypting == null ? null : Encryption.create(encrypting);
         this.home = home;
         this.file = file.toAbsolutePath();
         this.temporary = Files.createTempFile(this.file.resolveSibling(""), ".backup", ".tmp");
         this.zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)));
-        zip.setLevel(Deflater.BEST_SPEED);
+        zip.setLevel(encrypting == null ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
     }
 
     /** Adds the state and its decision log. Call this first, so that no file is older. */
@@ -192,20 +199,45 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     private void add(String name, long modified, Content content) throws IOException {
-        ZipEntry entry = new ZipEntry(name);
         MessageDigest digest = Sha256.create();
-        zip.putNextEntry(entry);
-        OutputStream out = new BufferedOutputStream(new DigestOutputStream(zip, digest));
-        content.writeTo(out);
-        out.flush();
-        zip.closeEntry();
+        long[] bytes = {0};
+        OutputStream entry =
+                encryption == null
+                        ? entry(name)
+                        : encryption.encrypt(name, entry(Encryption.stored(name)));
+        OutputStream counted =
+                new DigestOutputStream(entry, digest) {
+                    @Override
+                    public void write(byte[] part, int from, int length) throws IOException {
+                        super.write(part, from, length);
+                        bytes[0] += length;
+                    }
+                };
+        try (OutputStream out = new BufferedOutputStream(counted)) {
+            content.writeTo(out);
+        }
         entries.put(
                 name,
                 new Manifest.Entry(
-                        name,
-                        HexFormat.of().formatHex(digest.digest()),
-                        entry.getSize(),
-                        modified));
+                        name, HexFormat.of().formatHex(digest.digest()), bytes[0], modified));
+    }
+
+    /** Starts an entry. Closing the stream leaves the archive open. */
+    private OutputStream entry(String name) throws IOException {
+        zip.putNextEntry(new ZipEntry(name));
+        return new BufferedOutputStream(zip) {
+            @Override
+            public void close() throws IOException {
+                flush();
+                zip.closeEntry();
+            }
+        };
+    }
+
+    private void addReadable(String name, byte[] content) throws IOException {
+        try (OutputStream out = entry(name)) {
+            out.write(content);
+        }
     }
 
     /**
@@ -227,13 +259,21 @@ public final class BackupWriter implements AutoCloseable {
         byte[] manifest =
                 Json.bytes(
                         new Manifest(
-                                Manifest.VERSION,
+                                encryption == null ? Manifest.VERSION : Manifest.ENCRYPTED_VERSION,
                                 revision,
                                 decisions,
                                 new ArrayList<>(entries.values()),
                                 List.copyOf(missing)));
         add(Manifest.NAME, 0, out -> out.write(manifest));
-        zip.setComment(Sha256.hex(manifest));
+        if (encryption == null) {
+            zip.setComment(Sha256.hex(manifest));
+        } else {
+            // Earlier versions then report a newer format instead of damage.
+            byte[] version = Json.bytes(Map.of("v", Manifest.ENCRYPTED_VERSION));
+            addReadable(Encryption.KEY, encryption.sealedKey().getBytes(StandardCharsets.UTF_8));
+            addReadable(Manifest.NAME, version);
+            zip.setComment(Sha256.hex(version));
+        }
         zip.close();
         sync(temporary);
         BackupContents contents = new BackupReader(temporary).verify(sealer);

@@ -16,6 +16,9 @@ record Manifest(int v, long revision, long decisions, List<Entry> entries, List<
 
     static final int VERSION = 1;
 
+    /** The version of an encrypted backup. Its readable manifest has no other field. */
+    static final int ENCRYPTED_VERSION = 2;
+
     static final String NAME = "manifest.json";
     static final String SNAPSHOT = "snapshot";
     static final String DECISIONS = "decisions.jsonl";
@@ -54,6 +57,7 @@ record Manifest(int v, long revision, long decisions, List<Entry> entries, List<
                 (int) entries.stream().filter(it -> it.name().contains("/")).count(),
                 entries.stream().mapToLong(Entry::bytes).sum(),
                 decisions,
-                missing);
+                missing,
+                v == ENCRYPTED_VERSION);
     }
 }

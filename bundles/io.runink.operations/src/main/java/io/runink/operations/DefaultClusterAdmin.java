@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCluster;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.ClusterStorage;
 import io.runink.api.node.ClusterStorage.BackupContents;
+import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
@@ -83,8 +84,11 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     @Override
     public BarnBackup backup(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
+        ClusterStorage storage = storage(caller, "barn:backup");
         BackupContents contents =
-                storage(caller, "barn:backup").backup(request.file(), request.partial());
+                request.encrypt()
+                        ? storage.encryptedBackup(request.file(), request.partial())
+                        : storage.backup(request.file(), request.partial());
         return new BarnBackup(request.file(), contents.revision(), contents);
     }
 
@@ -112,6 +116,9 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
         if (!request.secret().matches("([^/]+/[^/]+)?")) {
             throw ServiceError.WRONG_USAGE.exception(
                     "option '--secret' is not HERD/NAME", "name a secret from 'runi secrets list'");
+        }
+        if (!request.secret().isEmpty()) {
+            new AccessControl(services).requireSecret(caller.who(), request.secret());
         }
         ClusterStorage storage = storage(caller, "barn:store");
         SortedMap<String, String> options = new TreeMap<>(request.options());

@@ -59,7 +59,19 @@ public interface ClusterStorage {
      * @param missing what a complete backup would also contain
      */
     record BackupContents(
-            long revision, int files, long bytes, long decisions, List<String> missing) {
+            long revision,
+            int files,
+            long bytes,
+            long decisions,
+            List<String> missing,
+            boolean encrypted) {
+
+        /** Describes a backup that is not encrypted. */
+        public BackupContents(
+                long revision, int files, long bytes, long decisions, List<String> missing) {
+            this(revision, files, bytes, decisions, missing, false);
+        }
+
         public BackupContents {
             missing = List.copyOf(missing);
         }
@@ -94,6 +106,11 @@ public interface ClusterStorage {
      * @param partial whether to write it even if something is missing
      */
     BackupContents backup(Path file, boolean partial);
+
+    /** Like {@link #backup}, but no entry can be read without the master key. */
+    default BackupContents encryptedBackup(Path file, boolean partial) {
+        throw new UnsupportedOperationException("this storage cannot encrypt backups");
+    }
 
     /** Checks every checksum of a backup, its decision log, and that its keys can be decrypted. */
     BackupContents verify(Path file);

@@ -32,7 +32,12 @@ public interface ClusterAdmin {
      * @param partial whether to write it even if something is missing, or to restore it without
      *     what requires the master key
      */
-    record BackupFile(Path file, boolean partial) {
+    record BackupFile(Path file, boolean partial, boolean encrypt) {
+
+        public BackupFile(Path file, boolean partial) {
+            this(file, partial, false);
+        }
+
         public BackupFile(Path file) {
             this(file, false);
         }

@@ -238,13 +238,15 @@ public final class BarnAdminCommand {
             name = "backup",
             description = "Back up the Barn, the decision log and the home's files to a new file.",
             footerHeading = "%nExample:%n",
-            footer = "  runi barn backup barn.backup")
+            footer = "  runi barn backup barn.backup --encrypt")
     int backup(
             @Mixin StandardOptions standard,
             @Parameters(paramLabel = "FILE", description = "Output file.") String file,
             @Option(names = "--partial", description = "Write it even if something is missing.")
-                    boolean partial) {
-        BackupFile target = new BackupFile(session.folders().file(file), partial);
+                    boolean partial,
+            @Option(names = "--encrypt", description = "Encrypt it with the master key.")
+                    boolean encrypt) {
+        BackupFile target = new BackupFile(session.folders().file(file), partial, encrypt);
         BarnBackup backup = cluster().backup(session.caller(), target);
         return answer(
                 backup,
@@ -276,7 +278,10 @@ public final class BarnAdminCommand {
                                 numbers.count(backup.revision()),
                                 numbers.count(backup.contents().decisions(), "decision"),
                                 numbers.count(backup.contents().files(), "file"),
-                                preposition,
+                                preposition
+                                        + (backup.contents().encrypted()
+                                                ? " the encrypted file"
+                                                : ""),
                                 backup.backup())
                 + backup.contents().missing().stream()
                         .map(it -> "\n  missing: " + it)
