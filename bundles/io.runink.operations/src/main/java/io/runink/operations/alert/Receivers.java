@@ -5,9 +5,11 @@ import io.runink.api.access.Policy;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.error.EditDistance;
 import io.runink.api.herd.Herd;
+import io.runink.api.notice.ChannelDescriptor;
 import io.runink.api.notice.Notice;
 import io.runink.api.notice.Notifier;
 import io.runink.api.notice.Receiver;
+import io.runink.service.AccessControl;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.alert.AlertService.ReceiverDetail;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds, validates and stores the receivers of alerts. */
 public record Receivers(ServiceContext context) {
@@ -67,10 +70,24 @@ public record Receivers(ServiceContext context) {
         }
         Receiver receiver =
                 new Receiver(name, request.channel(), settings, request.herds(), request.kinds());
+        // This comes first, because the check reveals whether a secret exists.
+        requireSecrets(receiver);
         context.need(Notifier.class).check(receiver);
         context.barn().submit(new BarnCommand.PutReceiver(receiver));
         warnOfUnknownHerds(request.herds());
         return receiver;
+    }
+
+    private void requireSecrets(Receiver receiver) {
+        AccessControl access = new AccessControl(context.services());
+        context.need(Notifier.class).channels().stream()
+                .filter(it -> it.name().equals(receiver.channel()))
+                .flatMap(it -> it.settings().stream())
+                .filter(ChannelDescriptor.Setting::secret)
+                .flatMap(it ->
+                        Stream.ofNullable(receiver.settings().get(it.name()))
+                                .filter(it.form().asMatchPredicate()))
+                .forEach(it -> access.requireSecret(context.who(), it));
     }
 
     /** The herd may be created later, so this is not an error. */
