@@ -2652,6 +2652,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/signing-keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the public signing keys
+         * @description Requires the action `log.read`. The equivalent command is `runi log keys`.
+         */
+        get: operations["listSigningKeys"];
+        put?: never;
+        /**
+         * Replace the signing key
+         * @description Requires the action `node.write`. The equivalent command is `runi log keys`.
+         */
+        post: operations["rotateSigningKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/slices": {
         parameters: {
             query?: never;
@@ -5063,6 +5087,10 @@ export interface components {
         SettingList: {
             revision: string;
             settings: components["schemas"]["Setting"][];
+        };
+        SigningKeys: {
+            current: string;
+            former: string[];
         };
         SinkDifference: {
             /** Format: int64 */
@@ -10523,6 +10551,63 @@ export interface operations {
             401: components["responses"]["unauthenticated"];
             403: components["responses"]["denied"];
             404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    listSigningKeys: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a read, the ETag of a cached response. For a change, `*` requires that the resource does not exist. */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SigningKeys"];
+                };
+            };
+            304: components["responses"]["notModified"];
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            default: components["responses"]["problem"];
+        };
+    };
+    rotateSigningKey: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SigningKeys"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
             default: components["responses"]["problem"];
         };
     };

@@ -116,6 +116,11 @@ public final class DecisionLogComponent implements DecisionLog {
     }
 
     @Override
+    public void rotate() {
+        log.rotate();
+    }
+
+    @Override
     public void read(long size, Reader reader) throws IOException {
         log.read(size, reader);
     }

@@ -1,12 +1,16 @@
 package io.runink.barn.decisionlog;
 
+import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Fact;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.api.secret.Sealer;
 import io.runink.barn.replica.BarnAccess;
+import io.runink.barn.state.decision.BarnError;
 import io.runink.ledger.SigningKey;
+import io.runink.support.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,10 +18,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +39,7 @@ final class ClusterKey {
 
     static final String TOPIC = "signing-key";
 
-    /** The file with the public keys of a restored cluster, one per line. */
+    /** The file with the former public keys of this home or a restored cluster, one per line. */
     static final String ACCEPTED_FILE = "accepted.keys";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterKey.class);
@@ -42,6 +49,9 @@ final class ClusterKey {
 
     /** The prefix of every public key that may have signed evidence. */
     static final String ACCEPTED = "signing/accepted/";
+
+    /** The prefix of the public keys that were replaced, and must not sign again. */
+    private static final String RETIRED = "signing/retired/";
 
     private final BarnAccess barn;
     private final NodeLink link;
@@ -79,7 +89,7 @@ final class ClusterKey {
     }
 
     /** Returns the public keys that this home has used or restored. */
-    private List<String> local() {
+    private synchronized List<String> local() {
         Path file = ownFile.resolveSibling(ACCEPTED_FILE);
         try {
             List<String> keys =
@@ -108,9 +118,71 @@ final class ClusterKey {
         }
         // Every node accepts this signature too, so evidence remains available.
         LOG.warn("no reachable voting node has the cluster's signing key; using this node's key");
+        deleteRetired();
         SigningKey own = log.get().key();
         record();
         return own;
+    }
+
+    /**
+     * Replaces the key of a standalone home. A crash between the two writes loses no public key.
+     */
+    synchronized void rotateAlone() {
+        // Otherwise, a concurrent first signature could create a key that is never recorded.
+        SigningKey _ = log.get().key();
+
+        Path file = ownFile.resolveSibling(ACCEPTED_FILE);
+        try {
+            AtomicFiles.writePrivate(file, bytes(String.join("\n", new TreeSet<>(local()))));
+        } catch (IOException e) {
+            throw unchanged(file);
+        }
+        SignedDecisionLog.store(ownFile, log.get().newKey());
+    }
+
+    /** Replaces the cluster's key, and all its sealed copies, in one log entry. */
+    void rotate(SigningKey used) {
+        List<String> masters = sealer.keyIds();
+        if (masters.isEmpty()) {
+            throw BarnError.LOG_KEY.exception(
+                    "this node has no master key with which to store a new signing key",
+                    "use a voting node that has one; 'runi doctor' lists them");
+        }
+        SigningKey key = log.get().newKey();
+        BarnImage image = barn.get().image();
+        Map<String, @Nullable String> changes = new TreeMap<>();
+        Facts.under(Sealer.SIGNING_KEYS, image)
+                .keySet()
+                .forEach(it -> changes.put(Sealer.SIGNING_KEYS + it, null));
+        changes.put(Sealer.SIGNING_KEYS + masters.getFirst(), seal(key));
+        changes.put(CURRENT, name(key));
+        changes.put(ACCEPTED + name(key), barn.get().node());
+        changes.put(
+                RETIRED + Objects.requireNonNullElse(current(image), name(used)),
+                barn.get().node());
+        List<Fact> facts = new ArrayList<>();
+        changes.forEach((fact, value) ->
+                facts.add(new Fact(fact, image.governance().facts().get(fact), value)));
+        barn.get().submit(new BarnCommand.PutFacts(facts));
+    }
+
+    private synchronized void deleteRetired() {
+        Set<String> retired = Facts.under(RETIRED, barn.local()).keySet();
+        for (Path file : retired.isEmpty() ? List.<Path>of() : List.of(ownFile, copyFile)) {
+            if (SignedDecisionLog.stored(file).filter(it -> retired.contains(name(it))).isPresent()
+                    && !file.toFile().delete()) {
+                throw unchanged(file);
+            }
+        }
+    }
+
+    private static RuninkException unchanged(Path file) {
+        return BarnError.FILES.exception(
+                "'" + file + "' cannot be changed", "check the disk and the owner, then try again");
+    }
+
+    private String seal(SigningKey key) {
+        return sealer.seal(place(name(key)), bytes(key.text()));
     }
 
     /** Makes this node's key the cluster's, unless another node was first. Returns the result. */
@@ -156,17 +228,20 @@ final class ClusterKey {
 
     private Optional<SigningKey> unsealed(String wanted) {
         Map<String, String> sealed = Facts.under(Sealer.SIGNING_KEYS, barn.local());
-        for (String master : masterKeys()) {
-            String value = sealed.get(master);
-            try {
-                if (value != null) {
-                    return Optional.of(parse(sealer.unseal(place(wanted), value)));
-                }
-            } catch (RuninkException e) {
-                LOG.debug("master key '{}' does not unseal the signing key", master, e);
-            }
+        return masterKeys().stream()
+                .flatMap(it -> Stream.ofNullable(sealed.get(it)))
+                .flatMap(it -> unseal(wanted, it).stream())
+                .findFirst();
+    }
+
+    private Optional<SigningKey> unseal(String wanted, String sealed) {
+        try {
+            return Optional.of(parse(sealer.unseal(place(wanted), sealed)))
+                    .filter(it -> name(it).equals(wanted));
+        } catch (RuninkException e) {
+            LOG.debug("a sealed copy is not the signing key", e);
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     /** An invalid master key file must not prevent signing; {@code runi doctor} reports it. */
@@ -191,9 +266,21 @@ final class ClusterKey {
             return;
         }
         String fact = Sealer.SIGNING_KEYS + masters.getFirst();
-        if (!barn.local().governance().facts().containsKey(fact)) {
-            String sealed = sealer.seal(place(name(key)), bytes(key.text()));
-            Facts.update(barn.get(), fact, it -> it == null ? sealed : it);
+        String seen = barn.local().governance().facts().get(fact);
+        // A node that had not seen a rotation yet may have sealed the former key.
+        if (seen == null || unseal(name(key), seen).isEmpty()) {
+            try {
+                barn.get()
+                        .submit(
+                                new BarnCommand.PutFacts(
+                                        List.of(
+                                                new Fact(CURRENT, name(key), name(key)),
+                                                new Fact(fact, seen, seal(key)))));
+            } catch (RuninkException e) {
+                if (!Facts.conflict(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -217,6 +304,7 @@ final class ClusterKey {
         if (wanted != null) {
             obtain(wanted).ifPresent(this::keep);
         }
+        deleteRetired();
     }
 
     /** Records a worker's former key, then deletes it: all nodes now accept its signatures. */

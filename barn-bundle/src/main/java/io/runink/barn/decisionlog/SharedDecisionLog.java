@@ -148,6 +148,18 @@ public final class SharedDecisionLog implements DecisionLog {
     }
 
     @Override
+    public void rotate() {
+        if (barn.get().alone()) {
+            cluster.rotateAlone();
+        } else if (shared()) {
+            cluster.rotate(key());
+        } else {
+            throw BarnError.LOG_KEY.exception(
+                    "each node still signs with its own key", "upgrade all nodes first");
+        }
+    }
+
+    @Override
     public byte[] sign(String type, byte[] message) {
         return signature(type, message).bytes();
     }

@@ -75,9 +75,13 @@ public final class SignedDecisionLog implements DecisionLog {
     /** Returns this node's own key, and creates it if necessary. */
     synchronized SigningKey key() {
         if (!Files.exists(keyFile)) {
-            store(keyFile, SigningKey.create(origin(state.get().decisions())));
+            store(keyFile, newKey());
         }
         return stored(keyFile).orElseThrow(() -> unreadable(keyFile));
+    }
+
+    SigningKey newKey() {
+        return SigningKey.create(origin(state.get().decisions()));
     }
 
     /** Reads a key file; returns empty if it does not exist. */

@@ -3,6 +3,7 @@ package io.runink.barn.decisionlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.barn.Fact;
 import io.runink.api.barn.Facts;
 import io.runink.api.log.DecisionLog;
@@ -224,5 +225,49 @@ final class SharedDecisionLogTest {
         restored.enable().maintain("n1");
         assertThat(Facts.under("signing/accepted/", restored.barn.image()))
                 .containsOnlyKeys(key, former);
+    }
+
+    @Test
+    void aRotatedKeySignsOnAllNodesAndTheFormerOneOnlyVerifies() throws IOException {
+        Node first = nodes.enable().start("n1", "a");
+        List<Node> all =
+                List.of(first, nodes.start("n2", "b"), nodes.start("n3"), nodes.start("n4"));
+        String former = signed(first).key();
+        nodes.maintain("n1", "n2", "n3");
+        assertThatThrownBy(all.get(2).log::rotate).hasMessageContaining("no master key");
+        assertThatThrownBy(all.get(3).log::rotate).hasMessageContaining("voting node");
+
+        all.get(1).log.rotate();
+        nodes.maintain("n1", "n2", "n3");
+
+        String current = signed(all.get(1)).key();
+        for (Node node : all) {
+            assertThat(signed(node).key()).isEqualTo(current);
+            assertThat(node.log.keys()).containsExactlyInAnyOrder(former, current);
+        }
+        assertThat(first.folder.resolve("signing.key")).doesNotExist();
+        nodes.stop("n2", "n3");
+        assertThat(signed(nodes.start("n1", "a")).key()).isEqualTo(current);
+    }
+
+    @Test
+    void aNodeThatCannotObtainTheNewKeyDoesNotUseTheFormerOne() throws IOException {
+        Node first = nodes.enable().start("n1", "a");
+        String former = signed(first).key();
+        nodes.start("n2", "b").log.rotate();
+        nodes.stop("n2");
+        assertThat(signed(first).key()).isNotEqualTo(former).isIn(first.log.keys());
+    }
+
+    @Test
+    void aStandaloneHomeRetainsAllFormerPublicKeys() throws IOException {
+        Node home = nodes.start(Barn.ALONE);
+        List<String> used = new ArrayList<>();
+        used.add(signed(home).key());
+        for (int i = 0; i < 3; i++) {
+            home.log.rotate();
+            used.add(signed(home).key());
+        }
+        assertThat(nodes.start(Barn.ALONE).log.keys()).containsExactlyInAnyOrderElementsOf(used);
     }
 }

@@ -7,6 +7,7 @@ import io.runink.ledger.Checkpoint;
 import io.runink.ledger.Export;
 import io.runink.ledger.Verifier;
 import io.runink.ledger.VerifyingKey;
+import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
@@ -33,12 +34,34 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultDecisionLogService implements DecisionLogService {
 
     private static final int DEFAULT_ENTRIES = 20;
+    private static final String ROTATION = "signing-key:rotate";
 
     private final Services services;
 
     @Activate
     public DefaultDecisionLogService(@Reference Services services) {
         this.services = services;
+    }
+
+    @Override
+    public SigningKeys keys(Caller caller) {
+        return keys(log(caller, ""));
+    }
+
+    private static SigningKeys keys(DecisionLog log) {
+        String current = log.head().key();
+        return new SigningKeys(
+                current, log.keys().stream().filter(it -> !it.equals(current)).toList());
+    }
+
+    @Override
+    public SigningKeys rotateKey(Caller caller) {
+        AccessControl access = new AccessControl(services);
+        access.requireChange(caller, Action.NODE_WRITE, Policy.ALL, ROTATION);
+        DecisionLog log = services.need(DecisionLog.class);
+        log.rotate();
+        access.recordOwnerChange(caller, Action.NODE_WRITE, Policy.ALL, ROTATION);
+        return keys(log);
     }
 
     @Override
@@ -113,11 +136,14 @@ public final class DefaultDecisionLogService implements DecisionLogService {
     @Override
     public LogProof verify(Caller caller, LogVerification request) {
         DecisionLog log = request.key().isEmpty() ? log(caller, "") : null;
-        String current = log == null ? request.key() : log.head().key();
+        List<String> given =
+                List.of((log == null ? request.key() : log.head().key()).split(",", 2));
         List<String> accepted = log == null ? List.of() : log.keys();
         VerifyingKey key;
+        VerifyingKey former;
         try {
-            key = VerifyingKey.parse(current);
+            key = VerifyingKey.parse(given.getFirst());
+            former = VerifyingKey.parse(given.getLast());
         } catch (IllegalArgumentException e) {
             throw ServiceError.WRONG_USAGE.exception(
                     "'--key' is not a log key of the form name+id+key",
@@ -129,7 +155,7 @@ public final class DefaultDecisionLogService implements DecisionLogService {
             VerifyingKey signer = signer(Optional.of(note), accepted, key);
             Optional<String> earlier = text(request.since());
             Verifier.Report report =
-                    Verifier.verify(folder, signer, earlier, signer(earlier, accepted, key));
+                    Verifier.verify(folder, signer, earlier, signer(earlier, accepted, former));
             return proof(report, folder, report.entries(), signer.toString());
         } catch (IOException e) {
             throw ServiceError.UNREADABLE.exception(

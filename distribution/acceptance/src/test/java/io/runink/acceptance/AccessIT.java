@@ -2,6 +2,7 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ final class AccessIT {
     @BeforeEach
     void serveTwoHerds() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        runi.with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
         runi.run("server", "start").exits(0);
         for (String herd : List.of("farm", "dairy")) {
             Files.writeString(runi.folder().resolve(herd + ".herd"), "id = \"" + herd + "\"\n");
@@ -91,5 +93,55 @@ final class AccessIT {
                 .redirectOutput(temporary.resolve("verified").toFile())
                 .start()
                 .waitFor();
+    }
+
+    @Test
+    void exportsVerifyAcrossARotationOfTheSigningKey() throws Exception {
+        String former =
+                runi.run("log", "export", "--out", "before", "--json")
+                        .exits(0)
+                        .json()
+                        .path("key")
+                        .asText();
+        runi.run("log", "keys", "--rotate", "--as", "alice@example.com").exits(4);
+        JsonNode keys = runi.run("log", "keys", "--rotate", "--json").exits(0).json();
+        assertThat(keys.path("former")).extracting(JsonNode::asText).containsExactly(former);
+        runi.run("log", "verify", "before").exits(0);
+        runi.run("log", "export", "--out", "export", "--since", "before/checkpoint").exits(0);
+        assertThat(verified(keys.path("current").asText())).isZero();
+        assertThat(verified(former)).isEqualTo(1);
+        String both = keys.path("current").asText() + "," + former;
+        runi.run("log", "verify", "export", "--since", "before/checkpoint", "--key", both).exits(0);
+        assertThat(runi.run("log", "list").out()).contains("signing-key:rotate");
+    }
+
+    @Test
+    void theKernelSendsOnlySecretsThatTheAuthorMayChange() throws IOException {
+        runi.write(
+                "all.policy",
+                """
+                herd = "*"
+
+                [[permit]]
+                who = ["bob"]
+                what = ["node.write"]
+
+                [[permit]]
+                who = ["bob"]
+                what = ["secret.write"]
+                when = "herd == 'farm' && on == 'hook'"
+                """);
+        runi.run("policy", "apply", "all.policy").exits(0);
+        for (String secret : List.of("hook", "database")) {
+            runi.given("open").run("secrets", "put", secret, "--herd", "farm").exits(0);
+        }
+        String receiver = "receivers put team openlineage url=http://127.0.0.1:1 token=";
+        for (String command : List.of(receiver, "barn store s3://127.0.0.1:1/lake --secret=")) {
+            for (String secret : List.of("farm/database", "farm/absent", "dairy/hook")) {
+                assertThat(runi.run((command + secret + " --as bob").split(" ", -1)).exits(4).err())
+                        .contains("may not 'secret.write'");
+            }
+        }
+        runi.run((receiver + "farm/hook --as bob").split(" ", -1)).exits(0);
     }
 }

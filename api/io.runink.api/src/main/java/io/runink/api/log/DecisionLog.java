@@ -44,6 +44,11 @@ public interface DecisionLog {
         return List.of(head().key());
     }
 
+    /** Replaces the signing key. {@link #keys} retains the former one. */
+    default void rotate() {
+        throw new UnsupportedOperationException("this log cannot replace its key");
+    }
+
     /**
      * Reads the first entries, in order.
      *

@@ -44,7 +44,10 @@ public interface DecisionLogService {
      */
     record LogExport(Path folder, String herd, @Nullable InputFile since) {}
 
-    /** An export to verify. An empty key selects the key of this home. */
+    /**
+     * An export to verify. An empty key selects the keys of this home. A second key, after a comma,
+     * verifies the earlier checkpoint.
+     */
     record LogVerification(InputFile folder, String key, @Nullable InputFile since) {}
 
     /** The result of verifying an export that has {@code entries} of {@code size} entries. */
@@ -55,6 +58,14 @@ public interface DecisionLogService {
             String key,
             boolean proven,
             List<String> faults) {}
+
+    /** The public key that signs new evidence, and the others that verify earlier evidence. */
+    record SigningKeys(String current, List<String> former) {}
+
+    SigningKeys keys(Caller caller);
+
+    /** Replaces the key that signs checkpoints, receipts and compliance evidence. */
+    SigningKeys rotateKey(Caller caller);
 
     DecisionList list(Caller caller, DecisionQuery query);
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         description = "List, export or verify the decision log.",
-        synopsisSubcommandLabel = "(list | export | verify)",
+        synopsisSubcommandLabel = "(list | export | verify | keys)",
         footerHeading = "%nExample:%n",
         footer = "  runi log export --out audit-2026-01")
 public final class LogCommand {
@@ -169,8 +169,10 @@ public final class LogCommand {
             @Option(
                             names = "--key",
                             defaultValue = "",
-                            paramLabel = "KEY",
-                            description = "The signer's key (default: this home's key).")
+                            paramLabel = "KEY[,EARLIER]",
+                            description =
+                                    "The signer's key, and that of --since if it differs"
+                                            + " (default: this home's keys).")
                     String key,
             @Option(
                             names = "--since",
@@ -181,6 +183,24 @@ public final class LogCommand {
         LogVerification request =
                 new LogVerification(session.folders().input(export), key, checkpoint(since));
         return answer(service().verify(session.caller(), request));
+    }
+
+    @Command(
+            name = "keys",
+            description = "List the public keys that verify checkpoints, receipts and evidence.",
+            footerHeading = "%nExample:%n",
+            footer = "  runi log keys --rotate")
+    int keys(
+            @Mixin StandardOptions standard,
+            @Option(names = "--rotate", description = "Sign with a new key from now on.")
+                    boolean rotate) {
+        var keys =
+                rotate ? service().rotateKey(session.caller()) : service().keys(session.caller());
+        Table table = new Table("STATE", "KEY");
+        table.row("current", keys.current());
+        keys.former().forEach(it -> table.row("former", it));
+        session.console().answer(keys, () -> table.print(session.console().out(), ""));
+        return 0;
     }
 
     private int answer(LogProof proof) {

@@ -18,6 +18,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.access.DecisionLogService;
 import io.runink.service.access.DecisionLogService.DecisionList;
 import io.runink.service.access.DecisionLogService.DecisionQuery;
+import io.runink.service.access.DecisionLogService.SigningKeys;
 import io.runink.service.access.IdentityService;
 import io.runink.service.access.IdentityService.Identity;
 import io.runink.service.access.PolicyService;
@@ -204,6 +205,12 @@ final class AdminRoutes {
                                     DecisionLogService::list,
                                     DecisionQuery.class,
                                     DecisionList.class),
+                    DECISIONS
+                            .get("signing-keys", "listSigningKeys", "List the public signing keys")
+                            .calls(LOG_READ, DecisionLogService::keys, SigningKeys.class),
+                    DECISIONS
+                            .post("signing-keys", "rotateSigningKey", "Replace the signing key")
+                            .calls(NODE_WRITE, DecisionLogService::rotateKey, SigningKeys.class),
                     PLUGINS.get("plugins", "listPlugins", "List plugins")
                             .accepts("limit", "after")
                             .calls(
