@@ -81,9 +81,6 @@ final class ComponentsTest {
         ## Services
 
         These components run in the kernel process and interact only through OSGi services.
-
-        | component | purpose | provides | uses | errors |
-        |---|---|---|---|---|
         %s
         ## Slice runtime
 
@@ -113,14 +110,52 @@ final class ComponentsTest {
         """
                 .formatted(
                         table(shared, it -> row(it, errorsOf(it))),
-                        table(
-                                shared.or(slice).or(plugin).negate(),
-                                it -> row(it, provided(it), used(it), errorsOf(it))),
+                        byRole(shared.or(slice).or(plugin).negate()),
                         table(
                                 slice.and(shared.negate()),
                                 it -> row(it, provided(it), used(it), errorsOf(it))),
                         table(plugin, it -> row(it, capabilities(it), errorsOf(it))),
                         table(it -> true, ComponentsTest::settings));
+    }
+
+    /** The role of a service, with a pattern for the names after {@code io.runink.}. */
+    private record Role(String title, String names) {
+        static final List<Role> ALL =
+                List.of(
+                        new Role(
+                                "Authoring",
+                                "audit|authoring|compile|contract\\..+|discover"
+                                        + "|evolution|preview|synth"),
+                        new Role("Execution", "agent|engine\\..+|isolation|plan"),
+                        new Role(
+                                "Control",
+                                "barn|control|kernel|notify|observe|operations|schedule|trigger"),
+                        new Role(
+                                "Governance",
+                                "access|compliance|lineage|provenance|quarantine|registry"
+                                        + "|retention|secrets|signin"),
+                        new Role("Adapters", "cli|shell|web"));
+
+        static Role of(String component) {
+            return ALL.stream()
+                    .filter(it -> component.substring("io.runink.".length()).matches(it.names()))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(component + " has no role"));
+        }
+    }
+
+    private String byRole(Predicate<String> services) throws Exception {
+        StringBuilder text = new StringBuilder();
+        for (Role role : Role.ALL) {
+            text.append("\n### " + role.title() + "\n\n")
+                    .append("| component | purpose | provides | uses | errors |\n")
+                    .append("|---|---|---|---|---|\n")
+                    .append(
+                            table(
+                                    services.and(it -> Role.of(it).equals(role)),
+                                    it -> row(it, provided(it), used(it), errorsOf(it))));
+        }
+        return text.toString();
     }
 
     private interface Rows {
