@@ -241,4 +241,10 @@ final class SliceErrorTest {
         assertThat(problems.toString()).doesNotContain("secret");
         return problems.stream().map(Problem::code).toList();
     }
+
+    @Test
+    void aFullDiskIsNotBlamedOnlyOnTheExternalSystem() {
+        assertThat(Failures.remoteOutput("kafka://h/t", new IOException("No space left on device")))
+                .hasMessageContaining("free disk space in the node's home");
+    }
 }

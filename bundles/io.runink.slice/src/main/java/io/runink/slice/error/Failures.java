@@ -107,8 +107,12 @@ public final class Failures {
         return new RuninkException(
                 SliceError.REMOTE_OUTPUT.problem(
                         "writing '" + uri + "' failed with '" + reason(thrown) + "'",
-                        "check that the external system is reachable and accepts the rows, then"
-                                + " run again"),
+                        // Some sinks stage their rows in the home.
+                        reason(thrown).equals("No space left on device")
+                                ? "free disk space in the node's home or the external system,"
+                                        + " then run again"
+                                : "check that the external system is reachable and accepts"
+                                        + " the rows, then run again"),
                 thrown);
     }
 
