@@ -111,6 +111,7 @@ sub take {
 }
 
 my $taken;
+my $started = q{};
 while (defined(my $head = take(5))) {
     my ($kind, $length) = unpack 'a N', $head;
     my $payload = $length ? take($length) : q{};
@@ -118,7 +119,9 @@ while (defined(my $head = take(5))) {
     $taken = 1;
     if    ($kind eq 'O') { print {*STDOUT} $payload }
     elsif ($kind eq 'E') { print {*STDERR} $payload }
+    elsif ($kind eq 'T') { $started = $payload }
     elsif ($kind eq 'X') { exit unpack 'N', $payload }
 }
+local $ENV{RUNINK_STARTED} = $started;
 # A command is not idempotent: only one that no kernel took is tried again.
 java($taken ? 'lost' : 'again');

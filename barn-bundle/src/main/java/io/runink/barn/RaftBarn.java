@@ -10,6 +10,7 @@ import io.runink.barn.cluster.Membership;
 import io.runink.barn.commit.ForwardedCommands;
 import io.runink.barn.commit.GroupCommit;
 import io.runink.barn.commit.NodeVersions;
+import io.runink.barn.commit.Patience;
 import io.runink.barn.decisionlog.DecisionLogFiles;
 import io.runink.barn.decisionlog.SignedDecisionLog;
 import io.runink.barn.identity.Delivery;
@@ -36,9 +37,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -306,8 +304,10 @@ final class RaftBarn implements Barn, AutoCloseable {
     /** Waits until a revision is applied locally, so that followers also read their own writes. */
     private long applied(long revision) {
         try {
-            if (changes.await(revision, TIMEOUT)) {
-                return revision;
+            for (Patience patience = new Patience(TIMEOUT); patience.remains(); ) {
+                if (changes.await(revision, Patience.STEP)) {
+                    return revision;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -339,20 +339,8 @@ final class RaftBarn implements Barn, AutoCloseable {
     }
 
     private static <T> T await(String what, Supplier<CompletableFuture<T>> request) {
-        try {
-            // Group commit times out first, with a more specific error.
-            return request.get().get(TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw cause instanceof RuninkException coded
-                    ? coded
-                    : RatisFailures.unanswered(what, cause);
-        } catch (TimeoutException e) {
-            throw RatisFailures.unanswered(what, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw RatisFailures.unanswered(what, e);
-        }
+        // Group commit times out first, with a more specific error.
+        return new Patience(TIMEOUT.multipliedBy(2)).await(what, request.get());
     }
 
     /** Takes a snapshot and returns the last index that it covers. */

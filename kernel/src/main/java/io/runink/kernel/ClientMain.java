@@ -29,6 +29,9 @@ public final class ClientMain {
     /** Set to {@code lost} by {@code lib/client.pl} if the kernel exited during the command. */
     private static final String CLIENT = "RUNINK_CLIENT";
 
+    /** Set together with {@link #CLIENT}: the work that the command was waiting for. */
+    private static final String STARTED = "RUNINK_STARTED";
+
     /** Set by {@code bin/runi} if a kernel may stay warm for later commands. */
     private static final String WARM = "runink.warm";
 
@@ -51,7 +54,7 @@ public final class ClientMain {
         try {
             Home home = Home.locate(System.getenv("RUNINK_HOME"), directory, arguments);
             if ("lost".equals(System.getenv(CLIENT))) {
-                throw KernelClient.lost(home);
+                throw KernelClient.lost(home, System.getenv().getOrDefault(STARTED, ""));
             }
             Request request =
                     Request.own(

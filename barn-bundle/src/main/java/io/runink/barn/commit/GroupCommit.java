@@ -42,9 +42,6 @@ public final class GroupCommit implements AutoCloseable {
 
     private static final int SALT_BYTES = 32;
 
-    /** Timeout for one attempt, about as long as it takes to replace an unresponsive leader. */
-    private static final Duration ATTEMPT = Duration.ofSeconds(1);
-
     /** The replicated log to which commands are submitted. */
     public interface Log {
         /** Whether this node can propose entries. */
@@ -169,11 +166,11 @@ public final class GroupCommit implements AutoCloseable {
     }
 
     private void answer(List<Pending> batch) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Patience patience = new Patience(timeout);
         List<Pending> open = new ArrayList<>(batch);
         Throwable last = new TimeoutException("no leader");
         boolean again = false;
-        while (!open.isEmpty() && System.nanoTime() - deadline < 0) {
+        while (!open.isEmpty() && patience.remains()) {
             try {
                 if (again) {
                     // The last attempt may have taken effect after its timeout.
@@ -181,7 +178,8 @@ public final class GroupCommit implements AutoCloseable {
                     open.removeIf(pending -> pending.answer().isDone());
                 }
                 again = true;
-                long left = Math.min(deadline - System.nanoTime(), ATTEMPT.toNanos());
+                // A step is about as long as it takes to replace an unresponsive leader.
+                long left = patience.stepNanos();
                 if (log.leads()) {
                     propose(open, left);
                 } else {
@@ -197,7 +195,7 @@ public final class GroupCommit implements AutoCloseable {
             }
             if (open.removeIf(pending -> pending.answer().isDone())) {
                 // A batch can need several entries, so the timeout applies to each of them.
-                deadline = System.nanoTime() + timeout.toNanos();
+                patience = new Patience(timeout);
             }
         }
         for (Pending pending : open) {

@@ -188,7 +188,7 @@ final class Agent implements RunMonitor, AutoCloseable {
 
     /** Returns whether a run has ended, and the sweeper does not undo it. */
     private boolean undoes(Assignment run) {
-        RunRecord record = barn.image().runs().get(run.run());
+        RunRecord record = image().runs().get(run.run());
         return !undo.shared() && (record == null || record.status().ended());
     }
 
@@ -211,7 +211,7 @@ final class Agent implements RunMonitor, AutoCloseable {
                 context.cancellations().cancel(it.run());
                 boolean _ = retries.wake(it.run());
             }
-            case BarnRecord.Compacted _ -> catchUp(barn.image());
+            case BarnRecord.Compacted _ -> catchUp(image());
             default -> {}
         }
     }
@@ -223,7 +223,7 @@ final class Agent implements RunMonitor, AutoCloseable {
         if ((retries.wake(run) || (supervisor != null && supervisor.commits())) && !moved) {
             return;
         }
-        Assignment assignment = barn.image().assignments().get(run);
+        Assignment assignment = image().assignments().get(run);
         if (assignment != null) {
             start(assignment, () -> finish(assignment));
         }
@@ -308,16 +308,13 @@ final class Agent implements RunMonitor, AutoCloseable {
         return Objects.requireNonNull(recovery, "the agent has not started");
     }
 
-    private void supervise(Assignment assignment) {
-        try {
-            supervise(assignment, new RetryingBarn(barn).ask(barn::image));
-        } catch (InterruptedException e) {
-            // The agent resumes this work at its next start.
-            Thread.currentThread().interrupt();
-        }
+    /** Waits for a response, because the watch delivers each change only once. */
+    private BarnImage image() {
+        return new RetryingBarn(barn).image();
     }
 
-    private void supervise(Assignment assignment, BarnImage image) {
+    private void supervise(Assignment assignment) {
+        BarnImage image = image();
         RunRecord record = image.runs().get(assignment.run());
         if (record == null || record.status().ended() || !RetryDecider.holds(image, assignment)) {
             return;

@@ -214,7 +214,8 @@ final class DemoCommand implements Callable<Integer> {
                         false,
                         console.terminal(),
                         console.numbers(),
-                        console.colourful()));
+                        console.colourful(),
+                        console.started()));
     }
 
     /**

@@ -200,7 +200,8 @@ record EnvironmentSelection(Session session, List<String> words) {
                 invocation.access(),
                 variables,
                 invocation.caller(),
-                invocation.files());
+                invocation.files(),
+                invocation.started());
     }
 
     /** A server does not have the workspace, and runs only what it has admitted as a DAG. */

@@ -5,6 +5,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.control.error.ControlError;
+import io.runink.control.waiting.Contact;
 import java.time.Duration;
 
 /**
@@ -26,7 +27,8 @@ record Cancellation(Barn store, Barn asked, String who) {
      */
     RunReport cancel(RunWaiter end) {
         String run = end.run();
-        asked.submit(new BarnCommand.CancelRun(run, who));
+        new Contact(store, "run", run)
+                .insist(() -> asked.submit(new BarnCommand.CancelRun(run, who)));
         RunRecord now = store.image().runs().get(run);
         RunReport report = now == null ? null : now.report();
         if (now != null && now.status().ended() && report != null) {

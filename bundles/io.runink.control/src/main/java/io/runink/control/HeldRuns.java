@@ -9,7 +9,9 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.control.error.ControlError;
+import io.runink.control.waiting.Contact;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Publishes or discards held runs. */
@@ -66,7 +68,7 @@ final class HeldRuns {
         AtomicInteger idle = new AtomicInteger();
         try (RunWaiter end = new RunWaiter(store, run, false)) {
             submit(new BarnCommand.ReleaseRun(run, publish));
-            RunRecord now = store.image().runs().get(run);
+            RunRecord now = new Contact(store, "run", run).ask(store::image).runs().get(run);
             RunReport report = now == null ? null : now.report();
             if (now != null && now.status().ended() && report != null) {
                 return report;
@@ -74,7 +76,10 @@ final class HeldRuns {
             return end.await(() -> {
                 boolean waits = agent.progress(run).isEmpty();
                 if (waits && idle.incrementAndGet() >= IDLE_TICKS_MAX) {
-                    throw unfinished(run, publish, agent.outstanding(run));
+                    List<Problem> outstanding = agent.outstanding(run);
+                    if (!delayed(store, outstanding)) {
+                        throw unfinished(run, publish, outstanding);
+                    }
                 }
             });
         } catch (InterruptedException e) {
@@ -115,5 +120,35 @@ final class HeldRuns {
                         + reason(outstanding),
                 "fix the cause; a server retries until it succeeds, and without a server the next"
                         + " command retries");
+    }
+
+    /** Fails if the run is committed but the agent could not publish its outputs. */
+    static void requirePublishing(Barn store, String run, List<Problem> outstanding) {
+        if (delayed(store, outstanding)) {
+            return;
+        }
+        RunRecord record = store.image().runs().get(run);
+        if (record != null && record.status() == RunStatus.COMMITTING) {
+            throw ControlError.NOT_VISIBLE.exception(
+                    "run '"
+                            + run
+                            + "' is committed, but its outputs could not be published"
+                            + reason(outstanding),
+                    "fix the cause (a server retries until it succeeds, and without a server the"
+                            + " next command retries), or discard the run with 'runi runs"
+                            + " discard "
+                            + run
+                            + "'");
+        }
+    }
+
+    /** Returns whether a commit only waits for contact, or for the node that takes it over. */
+    private static boolean delayed(Barn store, List<Problem> outstanding) {
+        return !store.alone()
+                && outstanding.stream()
+                        .map(Problem::code)
+                        .allMatch(
+                                Set.of(ControlError.NODE_SILENT.code(), Contact.NO_ANSWER)
+                                        ::contains);
     }
 }

@@ -8,7 +8,6 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.RunPolicy;
 import io.runink.api.deploy.RunCause;
-import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.HomeReplica;
@@ -27,7 +26,6 @@ import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.api.run.Runs;
 import io.runink.api.run.SlicePool;
 import io.runink.api.run.WaitReason;
@@ -37,6 +35,7 @@ import io.runink.control.failover.Obstacles;
 import io.runink.control.node.ClusterMonitor;
 import io.runink.control.node.NodeCapacity;
 import io.runink.control.waiting.AwaitedService;
+import io.runink.control.waiting.Contact;
 import io.runink.control.waiting.Retries;
 import io.runink.control.waiting.WaitReasonCache;
 import io.runink.spi.isolation.Launcher;
@@ -142,6 +141,7 @@ final class RunCoordinator implements Runs {
         String run = RunIds.next(started, random);
         RunPolicy policy = request.archive().dag().policy();
         try (RunWaiter end = new RunWaiter(store, run, true)) {
+            listener.starting("run '" + run + "'");
             if (enqueue(planned, run, started, wait)) {
                 RunReport report = await(end, store, listener);
                 return Retries.warned(policy, end.failed(), report);
@@ -195,8 +195,10 @@ final class RunCoordinator implements Runs {
         BarnImage image = store.image();
         Assignment placed =
                 planner.placed(planned, run, store, image, atOnce ? image.running() : List.of());
+        Contact contact = new Contact(store, "run", run);
         try {
-            caller.submit(
+            contact.start(
+                    caller,
                     new BarnCommand.EnqueueRun(
                             planned.opened(run, now, RunCause.requested(planned.request(), who)),
                             new QueuedRun(placed, now, wait == null ? null : now.plus(wait))
@@ -209,7 +211,7 @@ final class RunCoordinator implements Runs {
             }
             throw e;
         }
-        dispatch(store, run);
+        contact.insist(() -> dispatch(store, run));
         return true;
     }
 
@@ -229,6 +231,7 @@ final class RunCoordinator implements Runs {
         try (RunWaiter end = new RunWaiter(store, run, true)) {
             BarnImage image = store.image();
             Assignment placed = planner.placedWhole(planned, run, store, image);
+            listener.starting("run '" + run + "'");
             asCaller(store).submit(planned.opened(run, started).withoutOrigin());
             store.submit(new BarnCommand.Assign(placed));
             return await(end, store, listener);
@@ -265,7 +268,7 @@ final class RunCoordinator implements Runs {
                 dispatch(store, run);
                 waiting.why(run).ifPresent(listener::waits);
                 if (end.placed()) {
-                    unfinished(store, run, monitor.outstanding(run));
+                    HeldRuns.requirePublishing(store, run, monitor.outstanding(run));
                 }
             });
         } catch (InterruptedException e) {
@@ -315,23 +318,6 @@ final class RunCoordinator implements Runs {
         RunMonitor _ = agent.await(BARN_SECONDS_MAX);
         try (RunWaiter end = new RunWaiter(store, run, false)) {
             return new Cancellation(store, asCaller(store), caller()).cancel(end);
-        }
-    }
-
-    /** Fails if the run is committed but the agent could not publish its outputs. */
-    private static void unfinished(Barn store, String run, List<Problem> outstanding) {
-        RunRecord record = store.image().runs().get(run);
-        if (record != null && record.status() == RunStatus.COMMITTING) {
-            throw ControlError.NOT_VISIBLE.exception(
-                    "run '"
-                            + run
-                            + "' is committed, but its outputs could not be published"
-                            + HeldRuns.reason(outstanding),
-                    "fix the cause (a server retries until it succeeds, and without a server the"
-                            + " next command retries), or discard the run with 'runi runs"
-                            + " discard "
-                            + run
-                            + "'");
         }
     }
 

@@ -3,11 +3,14 @@ package io.runink.control;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.error.RuninkException;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.control.waiting.Contact;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -78,20 +81,30 @@ final class RunWaiter implements AutoCloseable {
         String before = run;
         RunRecord now = image.runs().get(before);
         RunReport report = now == null ? null : now.report();
-        if (now == null || report == null) {
-            return;
-        }
         Optional<String> another =
                 image.automation().queue().values().stream()
                         .filter(it -> it.previous().equals(before))
                         .map(QueuedRun::run)
                         .findFirst();
         if (another.isPresent()) {
-            failed.add(report);
+            Optional.ofNullable(report).ifPresent(failed::add);
             run = another.get();
-        } else if (now.status().ended() || (held && now.status() == RunStatus.HELD)) {
+        } else if (now == null || mayHaveBeenRetried(now, image)) {
+            throw new RuninkException(new Contact(store, "run", before).unknown());
+        } else if (report != null
+                && (now.status().ended() || (held && now.status() == RunStatus.HELD))) {
             end.complete(report);
         }
+    }
+
+    /** Only the queue links attempts, so a later one looks like a repeated request. */
+    private static boolean mayHaveBeenRetried(RunRecord run, BarnImage image) {
+        return run.status() == RunStatus.FAILED
+                && image.runs().values().stream()
+                        .anyMatch(it ->
+                                it.started().isAfter(run.started())
+                                        && it.dagDigest().equals(run.dagDigest())
+                                        && Objects.equals(it.origin(), run.origin()));
     }
 
     /** Returns whether the run is really held; a commit logs its report in the same record type. */
@@ -117,18 +130,24 @@ final class RunWaiter implements AutoCloseable {
     /**
      * Waits for the final report.
      *
-     * @param tick a callback invoked about twice a second; an exception from it ends the wait
+     * @param tick a callback invoked about twice a second; an exception from it ends the wait,
+     *     unless {@link Contact} retries it
      */
     RunReport await(Runnable tick) throws InterruptedException {
         while (true) {
             try {
                 return end.get(TICK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                if (missed) {
-                    look(store.image());
-                    missed = false;
-                }
-                tick.run();
+                new Contact(store, "run", run)
+                        .run(() -> {
+                            if (missed) {
+                                look(store.image());
+                                missed = false;
+                            }
+                            if (!end.isDone()) {
+                                tick.run();
+                            }
+                        });
             } catch (ExecutionException e) {
                 throw new IllegalStateException(e);
             }

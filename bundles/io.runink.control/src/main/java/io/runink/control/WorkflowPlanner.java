@@ -23,6 +23,7 @@ import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowAdmission;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowRules;
+import io.runink.control.waiting.Contact;
 import io.runink.control.workflow.ReadyScenarios;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -153,7 +154,10 @@ record WorkflowPlanner(
                                 herd.name(), archive.dag().scenario(), archive.digest()));
             }
         }
-        caller.submit(new BarnCommand.ChangeWorkflow(new WorkflowChange.Open(workflow, null)));
+        new Contact(store, "workflow", id)
+                .start(
+                        caller,
+                        new BarnCommand.ChangeWorkflow(new WorkflowChange.Open(workflow, null)));
         return id;
     }
 

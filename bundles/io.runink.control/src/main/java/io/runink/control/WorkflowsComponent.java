@@ -147,6 +147,7 @@ public final class WorkflowsComponent implements Workflows {
     @Override
     public Workflow follow(
             Principal who, String id, Consumer<RunRecord> ended, RunListener listener) {
+        listener.starting("workflow '" + id + "'");
         Consumer<String> report =
                 run ->
                         monitor.progress(run)

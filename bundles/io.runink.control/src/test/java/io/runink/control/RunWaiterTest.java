@@ -133,4 +133,20 @@ final class RunWaiterTest {
     private RunWaiter unknown() {
         return new RunWaiter(barn, "nobody", false);
     }
+
+    @Test
+    void aMissedRetryIsNotReportedAsAFailure() {
+        try (RunWaiter end = new RunWaiter(new CutOff(barn), "r1", true)) {
+            barn.submit(new BarnCommand.PlaceRun("r1", NODE));
+            barn.submit(
+                    new BarnCommand.EndRun(
+                            "r1",
+                            RunStatus.FAILED,
+                            Samples.report("r1", RunStatus.FAILED),
+                            new Retry("r2", Samples.START.plusSeconds(1))));
+            barn.submit(new BarnCommand.PlaceRun("r2", NODE));
+            barn.submit(Samples.end("r2", RunStatus.COMPLETED));
+            assertThatThrownBy(() -> end.await(() -> {})).hasMessageStartingWith("RNK-CONTROL-044");
+        }
+    }
 }

@@ -6,6 +6,7 @@ import io.runink.api.barn.Barn;
 import io.runink.api.barn.SharedSettings;
 import io.runink.api.engine.Engine;
 import io.runink.api.engine.StagingBucket;
+import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.HomeSettings;
 import io.runink.api.run.RunReport;
@@ -187,13 +188,18 @@ public final class DefaultEngineService implements EngineService {
 
     @Override
     public EngineSuggestion suggest(Caller caller, Workload request) {
-        EngineAdvisor advisor =
-                new EngineAdvisor(
-                        new ServiceContext(services, caller), request.dag(), request.digest());
-        RunReport report = request.report();
-        return new EngineSuggestion(
-                (report == null ? advisor.before(request.inputs()) : advisor.after(report))
-                        .orElse(""));
+        try {
+            EngineAdvisor advisor =
+                    new EngineAdvisor(
+                            new ServiceContext(services, caller), request.dag(), request.digest());
+            RunReport report = request.report();
+            return new EngineSuggestion(
+                    (report == null ? advisor.before(request.inputs()) : advisor.after(report))
+                            .orElse(""));
+        } catch (RuninkException e) {
+            // A missing suggestion must not turn a completed run into a failed command.
+            return new EngineSuggestion("");
+        }
     }
 
     private static EngineDetail detail(

@@ -1,6 +1,8 @@
 package io.runink.kernel.bridge;
 
+import io.runink.api.access.Principal;
 import io.runink.api.command.CommandLine;
+import io.runink.api.command.FileAccess;
 import io.runink.api.command.Invocation;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -41,7 +44,17 @@ public final class CommandBridge implements ToIntFunction<Map<String, Object>> {
                         (PrintStream) present(call, FrameworkBridge.OUTPUT),
                         (PrintStream) present(call, FrameworkBridge.ERROR),
                         (String) present(call, FrameworkBridge.ACCESS),
-                        environment(call)));
+                        environment(call),
+                        Principal.OWNER,
+                        FileAccess.LOCAL,
+                        started(call)));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Consumer<String> started(Map<String, Object> call) {
+        return call.get(FrameworkBridge.STARTED) instanceof Consumer<?> it
+                ? (Consumer<String>) it
+                : _ -> {};
     }
 
     private static Map<String, String> environment(Map<String, Object> call) {

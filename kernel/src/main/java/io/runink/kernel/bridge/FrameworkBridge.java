@@ -37,6 +37,9 @@ public final class FrameworkBridge {
     /** {@code Map<String, String>}: the caller's environment variables. */
     public static final String ENVIRONMENT = "environment";
 
+    /** {@code Consumer<String>}, optional: tells the client which work the command waits for. */
+    public static final String STARTED = "started";
+
     /** {@code InputStream}. */
     public static final String INPUT = "in";
 

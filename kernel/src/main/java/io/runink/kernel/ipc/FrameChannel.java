@@ -18,7 +18,8 @@ final class FrameChannel implements AutoCloseable {
         REQUEST('Q'),
         /**
          * Kernel to client, first, and empty: the request was accepted. Only before it may a client
-         * retry with another kernel, as commands are not idempotent.
+         * retry with another kernel, as commands are not idempotent. Later frames of this kind name
+         * the work that the command waits for; older clients ignore them.
          */
         TAKEN('T'),
         /** Client to kernel: standard input; empty at end-of-file. */

@@ -126,6 +126,7 @@ public final class KernelClient {
      */
     public OptionalInt execute(Request request, Console console) {
         boolean taken = false;
+        String work = "";
         SocketChannel channel = KernelSocket.connect(home);
         if (channel == null) {
             return OptionalInt.empty();
@@ -163,7 +164,7 @@ public final class KernelClient {
                     case EXIT -> {
                         return OptionalInt.of(ByteBuffer.wrap(frame.payload()).getInt());
                     }
-                    case TAKEN -> {}
+                    case TAKEN -> work = new String(frame.payload(), StandardCharsets.UTF_8);
                     case REQUEST, INPUT, LEAVE ->
                             throw new IOException("unexpected frame of kind " + frame.kind());
                 }
@@ -176,13 +177,14 @@ public final class KernelClient {
         if (!taken) {
             return OptionalInt.empty();
         }
-        throw lost(home);
+        throw lost(home, work);
     }
 
-    /** Returns the error for a kernel that exited during a command. */
-    public static RuninkException lost(Home home) {
+    /** Returns the error for a kernel that exited during a command. The work may be empty. */
+    public static RuninkException lost(Home home, String work) {
         return KernelError.SERVER_LOST.exception(
-                "the server exited before the command finished",
+                "the server exited before the command finished"
+                        + (work.isEmpty() ? "" : ", and " + work + " may still complete"),
                 "see '"
                         + home.logs().resolve("server.log")
                         + "', and check 'runi runs list' before trying again");

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -222,6 +223,7 @@ public final class KernelServer implements AutoCloseable {
         call.put(FrameworkBridge.ENVIRONMENT, request.environment());
         call.put(FrameworkBridge.OUTPUT, out);
         call.put(FrameworkBridge.ERROR, err);
+        call.put(FrameworkBridge.STARTED, (Consumer<String>) work -> announce(frames, work));
         Thread worker = Thread.currentThread();
         PipedOutputStream typed = new PipedOutputStream();
         try (InputStream in = new PipedInputStream(typed, INPUT_BYTES)) {
@@ -238,6 +240,14 @@ public final class KernelServer implements AutoCloseable {
                             call);
             out.flush();
             return exit;
+        }
+    }
+
+    private static void announce(FrameChannel frames, String work) {
+        try {
+            frames.send(FrameChannel.Kind.TAKEN, work.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            // The client has disconnected.
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * One command-line invocation.
@@ -24,6 +25,8 @@ import java.util.Objects;
  *     inherit
  * @param caller the principal; only the owner may impersonate others with {@code --as}
  * @param files the files that the caller may specify
+ * @param started receives the name of the work that the command waits for, which the client shows
+ *     if the kernel is lost
  */
 public record Invocation(
         List<String> arguments,
@@ -36,7 +39,8 @@ public record Invocation(
         String access,
         Map<String, String> environment,
         Principal caller,
-        FileAccess files) {
+        FileAccess files,
+        Consumer<String> started) {
 
     public Invocation {
         arguments = List.copyOf(arguments);
@@ -49,6 +53,35 @@ public record Invocation(
         environment = Map.copyOf(environment);
         Objects.requireNonNull(caller, "caller is null");
         Objects.requireNonNull(files, "files is null");
+        Objects.requireNonNull(started, "started is null");
+    }
+
+    /** Creates an invocation whose client is not told what it starts. */
+    public Invocation(
+            List<String> arguments,
+            Path directory,
+            Path home,
+            boolean terminal,
+            InputStream in,
+            PrintStream out,
+            PrintStream err,
+            String access,
+            Map<String, String> environment,
+            Principal caller,
+            FileAccess files) {
+        this(
+                arguments,
+                directory,
+                home,
+                terminal,
+                in,
+                out,
+                err,
+                access,
+                environment,
+                caller,
+                files,
+                _ -> {});
     }
 
     /** Creates an invocation without uploads. Only the owner of the home may specify files. */

@@ -8,4 +8,7 @@ public interface RunListener {
 
     /** Reports why the run has not started yet. */
     void waits(WaitReason reason);
+
+    /** Names the work, as in {@code run 'ID'}, so that it can be found if the kernel is lost. */
+    default void starting(String work) {}
 }

@@ -230,8 +230,8 @@ public final class OutputCommit {
             if (!committed) {
                 queues.discard(assignment.run());
             }
-            // In a cluster, a lost response may have caused the commit to be submitted twice.
-            if (!committed || barn.alone()) {
+            // A lost response may have caused the commit to be submitted twice.
+            if (!committed) {
                 throw e;
             }
         }

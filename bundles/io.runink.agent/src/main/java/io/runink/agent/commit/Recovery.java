@@ -128,7 +128,9 @@ public final class Recovery {
      */
     public List<Problem> end(RunRecord stored, @Nullable Assignment assignment)
             throws InterruptedException {
-        RunRecord run = DetachedQueue.reachable(stored, assignment, barn.image());
+        RunRecord run =
+                DetachedQueue.reachable(
+                        stored, assignment, new RetryingBarn(barn).ask(barn::image));
         return switch (run.status()) {
             case COMMITTING -> rollForward(run, assignment);
             case DISCARDING -> discard(run, assignment);

@@ -89,7 +89,7 @@ public final class RunSupervisor implements Runnable {
         this.context = context;
         this.stages = new StageTimer("schedule", sinceRequest());
         context.cancellations().register(assignment.run(), events::cancel);
-        BarnImage image = context.services().barn().image();
+        BarnImage image = new RetryingBarn(context.services().barn()).image();
         this.queue = DetachedQueue.of(assignment, archive.dag(), image, context.home());
         this.commit =
                 new OutputCommit(

@@ -62,7 +62,7 @@ record WorkPhase(String run, RunProcesses processes, RunEventQueue events) {
                                 + Deadline.text(timeoutMillis),
                         "find the cause of the delay, or raise @timeout; nothing was published");
             }
-            if (lingering.passed()) {
+            if (lingering.passed() && !processes.commandsEnded()) {
                 throw processes.lingering();
             }
         }

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.io.Writer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The output streams of one command. The result goes to {@code out}, everything else to {@code
@@ -23,6 +24,7 @@ import java.util.Map;
  * @param terminal whether {@code err} is a terminal; only terminals get color
  * @param numbers the formatter for human-readable numbers
  * @param colourful whether output on {@code err} is colored
+ * @param started see {@link Invocation#started}
  */
 public record Console(
         EscapingWriter out,
@@ -30,7 +32,8 @@ public record Console(
         boolean json,
         boolean terminal,
         NumberFormatter numbers,
-        boolean colourful)
+        boolean colourful,
+        Consumer<String> started)
         implements CallListener {
 
     private static final String RED = "\u001b[31m";
@@ -44,7 +47,7 @@ public record Console(
             boolean json,
             boolean terminal,
             NumberFormatter numbers) {
-        this(out, err, json, terminal, numbers, terminal);
+        this(out, err, json, terminal, numbers, terminal, _ -> {});
     }
 
     /** Creates the console of an invocation. */
@@ -55,7 +58,8 @@ public record Console(
                 json,
                 invocation.terminal(),
                 new NumberFormatter(invocation.out().charset()),
-                invocation.terminal() && colours(invocation.environment()));
+                invocation.terminal() && colours(invocation.environment()),
+                invocation.started());
     }
 
     /** Returns whether color is allowed. By convention, a non-empty NO_COLOR disables it. */
@@ -65,13 +69,19 @@ public record Console(
 
     /** Returns a console for diagnostic text, which goes to {@code err} in JSON mode. */
     public Console diagnostics() {
-        return json ? new Console(err, err, false, terminal, numbers, colourful) : this;
+        return json ? new Console(err, err, false, terminal, numbers, colourful, started) : this;
     }
 
     /** Returns a console that discards the result but still prints to {@code err}. */
     public Console withoutAnswer() {
         return new Console(
-                new EscapingWriter(Writer.nullWriter()), err, false, terminal, numbers, colourful);
+                new EscapingWriter(Writer.nullWriter()),
+                err,
+                false,
+                terminal,
+                numbers,
+                colourful,
+                started);
     }
 
     private static EscapingWriter writer(PrintStream stream) {

@@ -40,6 +40,11 @@ public final class Progress implements ProgressListener {
     }
 
     @Override
+    public void starting(String work) {
+        console.started().accept(work);
+    }
+
+    @Override
     public synchronized void waits(WaitReason reason) {
         // Even a run that is placed immediately waits briefly; do not report that.
         boolean news = reason.cause() != WaitReason.Cause.NONE && !reason.equals(waited);

@@ -167,7 +167,9 @@ public final class Obstacles {
         return "waits for node '%s', which is %s: %s"
                 .formatted(
                         node,
-                        image.nodes().containsKey(node) ? "lost" : "no longer in the cluster",
+                        image.nodes().containsKey(node)
+                                ? "lost"
+                                : "not running a server, or was removed",
                         why);
     }
 }

@@ -11,6 +11,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowPart.State;
+import io.runink.control.waiting.Contact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -41,12 +42,7 @@ public record WorkflowFollower(Barn store, Consumer<Workflow> drive, Consumer<St
             return await(id, seen, ended, Instant.MAX);
         } catch (InterruptedException e) {
             try {
-                if (known(store.image(), id).ended() == null) {
-                    store.as(who)
-                            .submit(
-                                    new BarnCommand.ChangeWorkflow(
-                                            new WorkflowChange.Cancel(id, who.toString())));
-                }
+                new Contact(store, "workflow", id).run(() -> cancel(who, id));
                 return await(id, seen, ended, Instant.now().plus(STOPPED_WITHIN));
             } catch (InterruptedException again) {
                 return known(store.image(), id);
@@ -56,12 +52,22 @@ public record WorkflowFollower(Barn store, Consumer<Workflow> drive, Consumer<St
         }
     }
 
+    private void cancel(Principal who, String id) {
+        if (known(store.image(), id).ended() == null) {
+            store.as(who)
+                    .submit(
+                            new BarnCommand.ChangeWorkflow(
+                                    new WorkflowChange.Cancel(id, who.toString())));
+        }
+    }
+
     private Workflow await(String id, Set<String> seen, Consumer<RunRecord> ended, Instant deadline)
             throws InterruptedException {
+        Contact contact = new Contact(store, "workflow", id);
         Semaphore changed = new Semaphore(0);
         try (Barn.Watch _ =
                 store.watch(
-                        store.image().revision(),
+                        contact.ask(store::image).revision(),
                         change -> {
                             if (change.record() instanceof BarnRecord.WorkflowMoved
                                     || change.record() instanceof BarnRecord.RunEnded) {
@@ -70,9 +76,10 @@ public record WorkflowFollower(Barn store, Consumer<Workflow> drive, Consumer<St
                         })) {
             while (true) {
                 changed.drainPermits();
-                BarnImage image = store.image();
+                BarnImage image = contact.ask(store::image);
                 Workflow workflow = known(image, id);
-                drive.accept(workflow);
+                contact.run(() -> drive.accept(workflow));
+
                 workflow.parts()
                         .forEach((key, part) -> {
                             RunRecord run = image.runs().get(part.run());
@@ -82,6 +89,7 @@ public record WorkflowFollower(Barn store, Consumer<Workflow> drive, Consumer<St
                                 ended.accept(run);
                             }
                         });
+
                 List<String> open =
                         workflow.runs().filter(it -> !held(image.runs().get(it))).toList();
                 if (Instant.now().isAfter(deadline)
@@ -91,7 +99,7 @@ public record WorkflowFollower(Barn store, Consumer<Workflow> drive, Consumer<St
                     return workflow;
                 }
                 if (!changed.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
-                    open.stream().findFirst().ifPresent(report);
+                    contact.run(() -> open.stream().findFirst().ifPresent(report));
                 }
             }
         }

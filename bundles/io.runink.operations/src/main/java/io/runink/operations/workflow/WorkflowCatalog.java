@@ -2,6 +2,7 @@ package io.runink.operations.workflow;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -99,6 +100,13 @@ public record WorkflowCatalog(ServiceContext context) {
         boolean interrupted = Thread.interrupted();
         try {
             return describe(workflow);
+        } catch (RuninkException e) {
+            if (workflow.ended() == null) {
+                throw e;
+            }
+            // The outcome is known. The state would add only the details of unfinished runs.
+            context.caller().listener().warn(e.problems());
+            return describe(workflow, BarnImage.EMPTY);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -108,7 +116,10 @@ public record WorkflowCatalog(ServiceContext context) {
 
     /** Describes a workflow with its scenarios. */
     public WorkflowDetail describe(Workflow workflow) {
-        BarnImage image = context.need(Barn.class).image();
+        return describe(workflow, context.need(Barn.class).image());
+    }
+
+    private WorkflowDetail describe(Workflow workflow, BarnImage image) {
         Set<String> explained =
                 workflow.runs()
                         .filter(it -> status(it, image) == RunStatus.PENDING)
