@@ -11,6 +11,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 
 /** Makes the test's loopback servers reachable in a network namespace, through Unix sockets. */
 final class LoopbackRelay {
@@ -29,8 +32,49 @@ final class LoopbackRelay {
         System.in.transferTo(OutputStream.nullOutputStream());
     }
 
+    /**
+     * Relays ports into the namespaces of the first nodes.
+     *
+     * @param folder where to create the sockets
+     * @param started receives what the caller must close
+     */
+    static void start(
+            Collection<Integer> ports,
+            Namespaces networks,
+            int nodes,
+            Path folder,
+            List<AutoCloseable> started)
+            throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> relay =
+                new ArrayList<>(
+                        List.of(
+                                java,
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-cp",
+                                "target/test-classes",
+                                LoopbackRelay.class.getName()));
+        for (int port : ports) {
+            Path socket = folder.resolve(Integer.toString(port));
+            started.add(offer(socket, port));
+            relay.add(socket.toString());
+        }
+        for (int node = 1; node <= nodes; node++) {
+            Process process =
+                    new ProcessBuilder(
+                                    Trade.concat(
+                                            relay.toArray(String[]::new), networks.inside(node)))
+                            .start();
+            started.add(process::destroy);
+            if (!"ready".equals(process.inputReader().readLine())) {
+                throw new IOException("the relay of node " + node + " did not start");
+            }
+        }
+    }
+
     /** Offers a port of the test's namespace at a socket. */
-    static ServerSocketChannel offer(Path socket, int port) throws IOException {
+    private static ServerSocketChannel offer(Path socket, int port) throws IOException {
         ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                         .bind(UnixDomainSocketAddress.of(socket));

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,9 +36,16 @@ final class Machines {
     private final Namespaces network;
     private final Path masterKey;
     private final Map<Integer, Node> nodes = new TreeMap<>();
+    private final boolean smallDisks;
     private int created;
 
     Machines(Path root, Namespaces network) throws IOException {
+        this(root, network, false);
+    }
+
+    /** With {@code smallDisks}, each disk is a file system that {@link #fill} can fill. */
+    Machines(Path root, Namespaces network, boolean smallDisks) throws IOException {
+        this.smallDisks = smallDisks;
         this.root = root;
         this.network = network;
         Files.createDirectory(root.resolve("mount"));
@@ -65,12 +74,16 @@ final class Machines {
     Runi install(int machine) throws IOException {
         String name = "n" + ++created;
         Path disk = root.resolve("disks").resolve(name);
+        if (smallDisks) {
+            shell("mkdir -p \"$1\" && mount -t tmpfs -o size=512m,mode=755 none \"$1\"", disk);
+        }
         Path mount = root.resolve("mount");
         List<String> wrapper = new ArrayList<>(List.of(network.inside(machine)));
         wrapper.addAll(List.of("unshare", "--mount", "sh", "-c", MOUNT, "sh"));
         wrapper.addAll(List.of(disk.toString(), mount.toString(), name));
         Runi runi =
                 new Runi(Files.createDirectories(disk.resolve(name)))
+                        .writingTo(root)
                         .behind(wrapper.toArray(String[]::new))
                         .with("XDG_CONFIG_HOME", mount.resolve("config").toString());
         if (machine <= VOTERS) {
@@ -105,9 +118,54 @@ final class Machines {
     }
 
     /** Deletes the disk of a machine whose server has been killed. */
-    void wipe(int machine) throws IOException, InterruptedException {
-        Process rm = new ProcessBuilder("rm", "-rf", node(machine).disk().toString()).start();
-        assertThat(rm.waitFor()).isZero();
+    void wipe(int machine) throws IOException {
+        shell(
+                (smallDisks ? "umount --lazy \"$1\" && " : "") + "rm -rf \"$1\"",
+                node(machine).disk());
+    }
+
+    /** Uses all free space of a small disk. */
+    void fill(int machine) throws IOException {
+        assertThat(smallDisks).isTrue();
+        // Writing to all free pages would take longer than a commit, so the disk shrinks first.
+        shell(
+                """
+                used=$(df --output=used "$1" | tail -1)
+                mount -o remount,size=$((used + 4096))k "$1"
+                ! head -c 512M /dev/zero > "$1/filler"
+                """,
+                node(machine).disk());
+    }
+
+    /** Undoes {@link #fill}. */
+    void free(int machine) throws IOException {
+        shell("rm \"$1/filler\" && mount -o remount,size=512m \"$1\"", node(machine).disk());
+    }
+
+    /** Unmounts and deletes the disks of stopped machines. */
+    void wipeAll() throws IOException {
+        for (int machine : nodes.keySet()) {
+            if (Files.exists(node(machine).disk())) {
+                wipe(machine);
+            }
+        }
+    }
+
+    private static void shell(String script, Path disk) throws IOException {
+        Process process =
+                new ProcessBuilder("sh", "-c", script, "sh", disk.toString())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.onExit().join().exitValue()).as("%s: %s", script, output).isZero();
+    }
+
+    /** Returns whether a machine reports a status for a node. */
+    boolean has(int asked, String node, String status) {
+        return members(asked).stream()
+                .anyMatch(it ->
+                        it.path("name").asText().equals(node)
+                                && it.path("status").asText().equals(status));
     }
 
     /** Returns the members as one machine reports them; none during a leader election. */
@@ -127,6 +185,20 @@ final class Machines {
         }
         for (var stop : stops.entrySet()) {
             var _ = on(stop.getKey()).result(stop.getValue());
+        }
+    }
+
+    /** Copies the logs of the current nodes to a directory. */
+    void saveLogs(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        for (Node node : nodes.values()) {
+            Path log = node.runi().home().resolve("logs/runink.jsonl");
+            if (Files.exists(log)) {
+                Files.copy(
+                        log,
+                        folder.resolve(node.name() + ".jsonl"),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
         }
     }
 }

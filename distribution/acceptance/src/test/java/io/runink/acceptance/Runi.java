@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@code runi} in one directory like a CI job: one process per command, none left behind. */
 final class Runi {
@@ -59,6 +60,7 @@ final class Runi {
     private List<String> before = List.of();
     private List<String> program;
     private String input = "";
+    private @Nullable Path outputs;
 
     Runi(Path folder) {
         this(folder, distribution());
@@ -120,6 +122,12 @@ final class Runi {
     /** Prefixes later commands with a wrapper that execs them, such as {@code unshare}. */
     Runi behind(String... command) {
         before = List.of(command);
+        return this;
+    }
+
+    /** Stores the output of commands in a directory, instead of beside the folder. */
+    Runi writingTo(Path directory) {
+        outputs = directory;
         return this;
     }
 
@@ -209,7 +217,8 @@ final class Runi {
         List<String> command = new ArrayList<>(before);
         command.addAll(program);
         command.addAll(Arrays.asList(arguments));
-        Path log = Files.createTempDirectory(folder.getParent(), "runi-");
+        Path log =
+                Files.createTempDirectory(outputs == null ? folder.getParent() : outputs, "runi-");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().remove("RUNINK_HOME");
         builder.environment().putAll(environment);

@@ -97,24 +97,9 @@ final class SparkLakeIT {
     }
 
     private static void relayServers(Namespaces networks) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> relay =
-                new ArrayList<>(
-                        List.of(java, "-cp", "target/test-classes", LoopbackRelay.class.getName()));
         int catalog = URI.create(CatalogServer.shared().address("")).getPort();
-        for (int port : List.of(ObjectStore.shared().port(), catalog)) {
-            Path socket = temporary.resolve(Integer.toString(port));
-            started.add(LoopbackRelay.offer(socket, port));
-            relay.add(socket.toString());
-        }
-        for (int i = 1; i <= 3; i++) {
-            Process process =
-                    new ProcessBuilder(
-                                    Trade.concat(relay.toArray(String[]::new), networks.inside(i)))
-                            .start();
-            started.add(process::destroy);
-            assertThat(process.inputReader().readLine()).isEqualTo("ready");
-        }
+        LoopbackRelay.start(
+                List.of(ObjectStore.shared().port(), catalog), networks, 3, temporary, started);
     }
 
     @AfterAll

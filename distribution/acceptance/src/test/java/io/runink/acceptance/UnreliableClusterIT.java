@@ -184,7 +184,7 @@ final class UnreliableClusterIT {
         if (fault == Fault.LOSE_DISK) {
             machines.wipe(victim);
         }
-        await(name + " is lost", () -> has(witness, name, "lost"));
+        await(name + " is lost", () -> machines.has(witness, name, "lost"));
         await("the day is loaded without " + name, this::loaded);
         switch (fault) {
             case PARTITION -> network.listen(victim);
@@ -194,7 +194,9 @@ final class UnreliableClusterIT {
                 machines.join(victim, witness);
             }
         }
-        await("the machine is back", () -> has(witness, machines.node(victim).name(), "ready"));
+        await(
+                "the machine is back",
+                () -> machines.has(witness, machines.node(victim).name(), "ready"));
     }
 
     /** Returns a machine that executes a run, or a random one if the runs were too quick. */
@@ -211,13 +213,6 @@ final class UnreliableClusterIT {
         return busy.isEmpty()
                 ? 1 + random.nextInt(MACHINES)
                 : machines.of(busy.getFirst().path("name").asText());
-    }
-
-    private boolean has(int asked, String node, String status) {
-        return machines.members(asked).stream()
-                .anyMatch(it ->
-                        it.path("name").asText().equals(node)
-                                && it.path("status").asText().equals(status));
     }
 
     private void fire(int asked) throws Exception {
@@ -331,7 +326,8 @@ final class UnreliableClusterIT {
 
     private void restoreOnANewMachine(String run, String receipt) throws Exception {
         String backup = temporary.resolve("backup").toString();
-        machines.on(3).run("barn", "backup", backup).exits(0);
+        machines.on(2).run("log", "keys", "--rotate").exits(0);
+        machines.on(3).run("barn", "backup", backup, "--encrypt").exits(0);
         machines.stop();
         Runi restored = machines.install(1);
         restored.run("barn", "verify", backup).exits(0);
@@ -342,7 +338,9 @@ final class UnreliableClusterIT {
         Files.writeString(
                 temporary.resolve("verify.py"),
                 ManualPage.block("governance/receipts.md", "python"));
-        shell.execute("python3 verify.py '%s' '%s'".formatted(receipt, key));
+        shell.execute("python3 verify.py '%s' '%s'".formatted(again, key));
+        String former = json(1, "log", "keys").at("/former/0").asText();
+        shell.execute("python3 verify.py '%s' '%s'".formatted(receipt, former));
         assertThat(restored.run("runs", "lineage", run).exits(0).out()).contains("items.item_id");
         shell.execute(psql() + " -f db/next-day.sql shop");
         query("shop", CORRECT);
