@@ -125,7 +125,7 @@ final class Runi {
         return this;
     }
 
-    /** Stores the output of commands in a directory, instead of beside the folder. */
+    /** Stores the output of commands in a directory, instead of next to the folder. */
     Runi writingTo(Path directory) {
         outputs = directory;
         return this;

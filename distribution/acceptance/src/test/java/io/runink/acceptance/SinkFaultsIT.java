@@ -34,7 +34,7 @@ final class SinkFaultsIT {
 
     /** A short trial has the first kinds, because {@link UnreliableClusterIT} has the others. */
     private enum Fault {
-        /** The server and its slices stop, and continue after another node has taken over. */
+        /** The server and its slices are suspended. */
         FREEZE,
         FULL_DISK,
         /** The systems stay reachable, so the old attempt continues. */
@@ -155,8 +155,14 @@ final class SinkFaultsIT {
         System.out.printf(
                 "%s fault %d: %s of %s while run %s is %s%n",
                 Instant.now(), number, fault, name, run, status(witness, run));
-        JsonNode ended = awaitEnd(witness, run);
+        if (number >= Fault.values().length && random.nextInt(3) > 0) {
+            // The node returns before or during the takeover, which begins after about six seconds.
+            Thread.sleep(random.nextInt(10_000));
+        } else {
+            awaitEnd(witness, run);
+        }
         end(fault, victim, witness);
+        JsonNode ended = awaitEnd(witness, run);
         Waits.await()
                 .alias(name + " is back")
                 .until(() -> machines.has(victim, machines.node(victim).name(), "ready"));
