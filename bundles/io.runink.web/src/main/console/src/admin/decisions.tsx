@@ -2,14 +2,13 @@ import { useState } from "preact/hooks";
 import { query, useAnswer } from "../api";
 import { herd } from "../herd";
 import type { Decision, Schemas } from "../model";
-import { Deeds } from "../parts/deeds";
 import { Section } from "../parts/frame";
 import { StateMark } from "../parts/marks";
 import { Message, None, Read } from "../parts/say";
 import { Table } from "../parts/table";
 import { plain } from "../text";
 import { moment, zone } from "../time";
-import { herds, may, NODE_WRITE } from "./form";
+import { herds, may } from "./form";
 import { ACTIONS, ALL, explanation } from "./policy";
 
 const PAGE = 50;
@@ -21,25 +20,6 @@ export function Outcome({ permitted }: { permitted: boolean }) {
 }
 
 export function Decisions() {
-  return <><Log />{may("log.read") && <SigningKeys />}</>;
-}
-
-function SigningKeys() {
-  return (
-    <Section title="Signing keys" aside="they verify checkpoints, receipts and evidence">
-      <Read answer={useAnswer<Schemas["SigningKeys"]>("signing-keys")}>
-        {({ current, former }) => (
-          <Table label="Signing keys" head={<tr><th>State</th><th class="grow">Public key</th></tr>}>
-            {[current, ...former].map((it) => <tr key={it}><td>{it === current ? "current" : "former"}</td><td class="cause code">{plain(it)}</td></tr>)}
-          </Table>
-        )}
-      </Read>
-      <div class="block"><Deeds deeds={[{ does: "Rotate key", method: "POST", path: "signing-keys", ...NODE_WRITE, ask: "Sign with a new key? Auditors will need it." }]} /></div>
-    </Section>
-  );
-}
-
-function Log() {
   // Not in the URL, so that user names stay out of the browser's history.
   const [filter, setFilter] = useState({ who: "", what: "", denied: false, platform: false, after: "" });
   const change = (changes: Partial<typeof filter>) => setFilter((old) => ({ ...old, after: "", ...changes }));

@@ -7,6 +7,7 @@ import { plain } from "../text";
 import "./admin.css";
 import { Connections } from "./connections";
 import { Decisions } from "./decisions";
+import { SigningKeys } from "./keys";
 import { PluginPage, Plugins } from "./plugins";
 import { Policies } from "./policies";
 import { Receivers } from "./receivers";
@@ -18,6 +19,7 @@ const TABS = [
   { path: "settings", title: "Settings", View: Settings, command: ["config", "list"] },
   { path: "policies", title: "Policies", View: Policies, command: ["policy", "list"] },
   { path: "decisions", title: "Decision log", View: Decisions, command: ["log", "list"] },
+  { path: "keys", title: "Signing keys", View: SigningKeys, command: ["log", "keys"] },
   { path: "secrets", title: "Secrets", View: Secrets, command: ["secrets", "list"] },
   { path: "connections", title: "Connections", View: Connections, command: ["connections"] },
   { path: "receivers", title: "Alert receivers", View: Receivers, command: ["receivers", "list"] },

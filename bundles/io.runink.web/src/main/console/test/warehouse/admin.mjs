@@ -135,6 +135,11 @@ async function secrets(page, { inspect, warehouse }) {
   await page.goto("#/admin/secrets?herd=shop");
   await confirm(page.getByRole("row", { name: "chat 2" }), "Delete");
   await page.getByRole("row", { name: "chat 2" }).waitFor({ state: "detached" });
+
+  await page.goto("#/admin/keys");
+  await confirm(page, "Rotate");
+  await page.getByRole("cell", { name: "former", exact: true }).waitFor();
+  await inspect(page, "admin-keys");
 }
 
 async function viewer(page, { inspect }) {

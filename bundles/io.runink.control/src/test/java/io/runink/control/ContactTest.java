@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class ContactTest {
-    /** What happens to a request. A late command takes effect just before the next command. */
+    /** The outcome of a request. A late command takes effect just before the next command. */
     private enum Fate {
         ANSWERED,
         DROPPED,

@@ -69,7 +69,7 @@ public final class Verifier {
                 Checkpoint.verified(Files.readString(folder.resolve(Export.CHECKPOINT)), key);
         if (signed.isEmpty()) {
             return new Report(
-                    0, 0, false, List.of("the checkpoint is not signed by '" + key.name() + "'"));
+                    0, 0, false, List.of("the checkpoint is not signed by '" + key + "'"));
         }
         Checkpoint checkpoint = signed.get();
         boolean complete = !Files.exists(folder.resolve(Export.PROOFS));
@@ -138,7 +138,7 @@ public final class Verifier {
     private void since(String note, VerifyingKey signer, Checkpoint now) throws IOException {
         Optional<Checkpoint> signed = Checkpoint.verified(note, signer);
         if (signed.isEmpty()) {
-            faults.add("the earlier checkpoint is not signed by '" + signer.name() + "'");
+            faults.add("the earlier checkpoint is not signed by '" + signer + "'");
             return;
         }
         Checkpoint earlier = signed.get();

@@ -44,6 +44,7 @@ final class ClientIT {
             Waits.await().until(() -> runi.run("runs", "list").out(), it -> it.contains("running"));
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
             assertThat(runi.result(waits).exits(5).codes()).containsExactly("RNK-KERNEL-010");
+            assertThat(runi.said(waits)).containsPattern("run '[-0-9a-f]+' may still complete");
         }
     }
 

@@ -187,7 +187,9 @@ public final class KernelClient {
                         + (work.isEmpty() ? "" : ", and " + work + " may still complete"),
                 "see '"
                         + home.logs().resolve("server.log")
-                        + "', and check 'runi runs list' before trying again");
+                        + "', and check 'runi "
+                        + (work.startsWith("workflow") ? "workflows" : "runs")
+                        + " list' before trying again");
     }
 
     /** Suppresses progress output, which would overwrite a prompt. */

@@ -315,13 +315,17 @@ final class KernelServerTest {
                         try (FrameChannel frames = new FrameChannel(listening.accept())) {
                             frames.receive();
                             frames.send(FrameChannel.Kind.TAKEN, new byte[0]);
+                            frames.send(
+                                    FrameChannel.Kind.TAKEN,
+                                    "workflow 'w1'".getBytes(StandardCharsets.UTF_8));
                         } catch (IOException e) {
                             throw new IllegalStateException(e);
                         }
                     });
 
             assertThatThrownBy(() -> execute(Request.Kind.COMMAND, ""))
-                    .hasMessageStartingWith("RNK-KERNEL-010: the server exited before");
+                    .hasMessageStartingWith("RNK-KERNEL-010: the server exited before")
+                    .hasMessageContainingAll("workflow 'w1'", "runi workflows list");
         }
     }
 }

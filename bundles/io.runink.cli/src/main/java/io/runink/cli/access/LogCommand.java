@@ -218,6 +218,6 @@ public final class LogCommand {
                                 session.folders().shown(Path.of(proof.folder())),
                                 proof.proven() ? "proven." : "not proven:"));
         proof.faults().forEach(it -> console.line("  " + it));
-        console.line("Signed by " + proof.key());
+        console.line((proof.proven() ? "Signed by " : "Checked with ") + proof.key());
     }
 }

@@ -379,7 +379,7 @@ public final class ComplianceCommand {
                             names = "--key",
                             paramLabel = "KEY",
                             defaultValue = "",
-                            description = "The signer's key (default: this home's key).")
+                            description = "The signer's key (default: this home's keys).")
                     String key,
             @Parameters(paramLabel = "FILE", description = "Evidence file.") String file) {
         var request = new EvidenceCheck(session.folders().input(file), key);

@@ -59,7 +59,7 @@ public record RowScreen(Console console) {
             return " may have computed it from any rows of " + quoted(all) + ".";
         }
         return " may have combined several rows into it; this is the first of them"
-                + (others.isEmpty() ? "." : ", others came from " + quoted(others) + ".");
+                + (others.isEmpty() ? "." : ", and any others came from " + quoted(others) + ".");
     }
 
     private void print(List<ViolatedRule> rules, String indent) {

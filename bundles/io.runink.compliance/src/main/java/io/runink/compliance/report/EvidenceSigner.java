@@ -115,8 +115,8 @@ public record EvidenceSigner(ServiceContext context) {
         } catch (IllegalArgumentException | NullPointerException e) {
             throw ComplianceError.NO_EVIDENCE.exception(
                     "'" + file.name() + "' is not evidence signed with this key",
-                    "generate the report again; to verify a run's receipt, use 'runi runs"
-                            + " receipt'");
+                    "try a former key from 'runi log keys', or generate the report again; to"
+                            + " verify a run's receipt, use 'runi runs receipt'");
         }
     }
 }
