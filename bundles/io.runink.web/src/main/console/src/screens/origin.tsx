@@ -52,7 +52,7 @@ export function Way({ of: { from, steps, combinedBy, otherSources } }: { of: Ori
           );
         })}
       </ol>}
-      {combinedBy.length > 0 && !unknown && <p class="quiet">{combiners} may have combined several rows into this one. The first is shown{others && `; others came from ${others}`}.</p>}
+      {combinedBy.length > 0 && !unknown && <p class="quiet">{combiners} may have combined several rows into this one. The first is shown{others && `; any others came from ${others}`}.</p>}
     </div>
   );
 }
