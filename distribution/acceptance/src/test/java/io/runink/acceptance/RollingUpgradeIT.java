@@ -15,11 +15,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Upgrades a cluster one node at a time while runs start on the others. The earlier releases are
- * built from this repository, unless {@code -Drunink.released=FOLDER} (the first) or {@code
- * -Drunink.previous=FOLDER} (the second) names a distribution.
+ * built from this repository, unless {@code -Drunink.released=FOLDER} (the first), {@code
+ * -Drunink.previous=FOLDER} (the second) or {@code -Drunink.latest=FOLDER} (1.0.0) names a
+ * distribution.
  */
 @Tag("long")
 final class RollingUpgradeIT {
@@ -34,8 +37,6 @@ final class RollingUpgradeIT {
     private static final String READS = "runink:herds;".repeat(400);
 
     private static final long BUILD_MINUTES = 60;
-
-    private static final String SECOND_RELEASE = "ae6e677";
 
     /** Longer than a draining node's grace period. */
     private static final long COMPLETE_SECONDS = 120;
@@ -81,9 +82,11 @@ final class RollingUpgradeIT {
     }
 
     /** Drains, stops and starts each node in turn, as in {@code docs/operations/cluster.md}. */
-    @Test
-    void whatANodeWorksOnWhenItIsUpgradedCompletesOnAnother() throws Exception {
-        Path previous = distribution(SECOND_RELEASE, "runink.previous");
+    @ParameterizedTest
+    @CsvSource({"ae6e677, runink.previous", "4772f06, runink.latest"})
+    void whatANodeWorksOnWhenItIsUpgradedCompletesOnAnother(String commit, String property)
+            throws Exception {
+        Path previous = distribution(commit, property);
         for (int i = 1; i <= 3; i++) {
             join("n" + i, previous);
         }
