@@ -70,10 +70,12 @@ final class DropInDirectory implements AutoCloseable {
         Files.move(jar, aside, StandardCopyOption.REPLACE_EXISTING);
         StringBuilder reasons = new StringBuilder();
         refused.problems().forEach(it -> reasons.append(it.text()).append('\n'));
-        Files.writeString(
+        // A script that waits for the reasons must not find an empty file.
+        Path staged = aside.resolveSibling("." + aside.getFileName() + ".tmp");
+        Files.move(
+                Files.writeString(staged, reasons, StandardCharsets.UTF_8),
                 aside.resolveSibling(aside.getFileName() + ".txt"),
-                reasons,
-                StandardCharsets.UTF_8);
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Processes new jars as they appear, until this object is closed. */
