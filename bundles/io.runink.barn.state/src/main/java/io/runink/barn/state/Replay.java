@@ -35,12 +35,16 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.workflow.WorkflowRecords;
-import java.util.List;
-import java.util.Objects;
-import java.util.SortedMap;
+
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * Applies records to images. The functions are pure and total: a decided record is never rejected.
@@ -205,7 +209,10 @@ public final class Replay {
         SortedMap<String, RunRecord> all =
                 moved(image, ended.run(), ended.status(), publications, kept);
         RunRecord timed = RunSpans.ended(Objects.requireNonNull(all.get(ended.run())), ended.at());
-        SortedMap<String, RunRecord> runs = bounded(with(all, ended.run(), timed));
+        SortedMap<String, RunRecord> runs =
+                bounded(
+                        with(all, ended.run(), timed),
+                        ended.at() == null ? RunRecord::started : RunSpans::until);
         return runs(
                 RunQueue.settled(
                         Bookmarks.settled(Backfills.ended(image, index, ended), index, ended.run()),
@@ -219,8 +226,12 @@ public final class Replay {
     /**
      * Evicts the oldest finished run. Runs finish one at a time, so a scan is sufficient; sorting
      * all runs would be a third of the Barn's work.
+     *
+     * @param time the end of a run, so that a long run stays until the history has recorded it.
+     *     While any node is too old to record ends, all nodes must use the start
      */
-    private static SortedMap<String, RunRecord> bounded(SortedMap<String, RunRecord> runs) {
+    private static SortedMap<String, RunRecord> bounded(
+            SortedMap<String, RunRecord> runs, Function<RunRecord, Instant> time) {
         if (runs.size() <= ENDED_RUNS) {
             return runs;
         }
@@ -229,7 +240,10 @@ public final class Replay {
         for (RunRecord run : runs.values()) {
             if (run.status().ended()) {
                 ended++;
-                oldest = oldest == null || older(run, oldest) ? run : oldest;
+                oldest =
+                        oldest == null || time.apply(run).isBefore(time.apply(oldest))
+                                ? run
+                                : oldest;
             }
         }
         if (oldest == null || ended <= ENDED_RUNS) {
@@ -237,14 +251,7 @@ public final class Replay {
         }
         SortedMap<String, RunRecord> fewer = persistent(runs).minus(oldest.run());
         // A snapshot of another version may have more, and all nodes must agree.
-        return ended == ENDED_RUNS + 1 ? fewer : bounded(fewer);
-    }
-
-    /**
-     * Whether a run started earlier. On a tie, the lower ID is visited first and counts as older.
-     */
-    private static boolean older(RunRecord run, RunRecord before) {
-        return run.started().isBefore(before.started());
+        return ended == ENDED_RUNS + 1 ? fewer : bounded(fewer, time);
     }
 
     static SortedMap<String, RunRecord> moved(

@@ -13,12 +13,14 @@ import io.runink.api.run.RunStatus;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.barn.state.testing.Samples;
-import java.util.ArrayList;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.ArrayList;
+import java.util.List;
 
 final class DeciderTest {
 
@@ -296,5 +298,41 @@ final class DeciderTest {
         assertThat(refusal).isNotNull().extracting(Problem::code).isEqualTo(error.code());
         assertThat(decision.records()).isEmpty();
         assertThat(state.image()).isEqualTo(before);
+    }
+
+    @Test
+    void aRunThatOutlastsAThousandOthersIsRetainedWhenItEnds() {
+        BarnImage image = state.image();
+        for (int i = 0; i <= Replay.ENDED_RUNS; i++) {
+            RunRecord run =
+                    new RunRecord(
+                            "r" + i,
+                            "farm",
+                            "s",
+                            "sha256:d",
+                            List.of(),
+                            Samples.START.plusSeconds(i),
+                            RunStatus.RUNNING,
+                            List.of(),
+                            null);
+            image = Replay.replay(image, 1, new BarnRecord.RunOpened(run));
+        }
+        for (int i = 1; i <= Replay.ENDED_RUNS + 1; i++) {
+            String run = "r" + i % (Replay.ENDED_RUNS + 1);
+            image =
+                    Replay.replay(
+                            image,
+                            2,
+                            new BarnRecord.RunEnded(
+                                    run,
+                                    RunStatus.FAILED,
+                                    Samples.report(run, RunStatus.FAILED),
+                                    Samples.START.plusSeconds(i)));
+        }
+
+        assertThat(image.runs().keySet())
+                .hasSize(Replay.ENDED_RUNS)
+                .contains("r0")
+                .doesNotContain("r1");
     }
 }

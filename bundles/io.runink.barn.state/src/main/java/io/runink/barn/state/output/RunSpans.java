@@ -5,9 +5,11 @@ import io.runink.api.barn.BarnRecord;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.task.TaskState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Records when runs read and write, from which the states of datasets follow. Has no effects. */
 public final class RunSpans {
@@ -44,6 +46,13 @@ public final class RunSpans {
     private static Instant from(RunRecord run) {
         RunRecord.Span span = run.span();
         return span == null ? run.started() : span.from();
+    }
+
+    /** Returns when a run ended, or when it started if that is unknown. */
+    public static Instant until(RunRecord run) {
+        RunRecord.Span span = run.span();
+        Instant until = span == null ? null : span.until();
+        return until == null ? run.started() : until;
     }
 
     /** Returns a run whose span ends at a time, if that is known. */
