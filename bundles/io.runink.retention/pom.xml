@@ -21,6 +21,11 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.service</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.json</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -42,6 +47,13 @@
       <groupId>io.runink</groupId>
       <artifactId>io.runink.barn.state</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.service</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

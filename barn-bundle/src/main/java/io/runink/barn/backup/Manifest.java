@@ -1,7 +1,8 @@
 package io.runink.barn.backup;
 
 import io.runink.api.node.ClusterStorage.BackupContents;
-import io.runink.barn.replica.ReplicatedPaths;
+import io.runink.support.home.FileKind;
+
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,13 +36,16 @@ record Manifest(int v, long revision, long decisions, List<Entry> entries, List<
     static final String CONFIG = "config";
 
     /** The directories that only the original cluster can use. */
-    static final List<String> OMITTED = List.of("replica", "shared", "undo/attempts");
+    static final List<String> OMITTED =
+            Stream.concat(
+                            Stream.of("replica"),
+                            FileKind.with(FileKind.Backup.OMITTED).map(FileKind::replicated))
+                    .toList();
 
     static final List<String> DIRECTORIES =
             Stream.concat(
-                            ReplicatedPaths.DIRECTORIES.stream(),
+                            FileKind.with(FileKind.Backup.INCLUDED).map(FileKind::replicated),
                             Stream.of("plugins", "repository", "trust"))
-                    .filter(it -> !OMITTED.contains(it))
                     .toList();
 
     /**

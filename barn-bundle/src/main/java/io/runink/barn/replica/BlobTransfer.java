@@ -3,6 +3,12 @@ package io.runink.barn.replica;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.barn.state.decision.BarnError;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -30,9 +36,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Copies blobs between nodes in chunks, and handles the requests of other nodes. */
 final class BlobTransfer implements NodeResponder {
@@ -107,7 +110,7 @@ final class BlobTransfer implements NodeResponder {
     public byte[] answer(byte[] question) throws IOException {
         Request request = Request.parse(question);
         String path = request.path();
-        if (!(ReplicatedPaths.includes(path) || Segment.isPath(path))
+        if (!(FileKind.isReplicated(path) || Segment.isPath(path))
                 || !request.version().sha256().matches("[0-9a-f]{64}")) {
             throw new IOException("'" + path + "' is not a replicated file");
         }

@@ -2,6 +2,8 @@ package io.runink.barn.replica;
 
 import io.runink.posix.Ownership;
 import io.runink.support.Sha256;
+import io.runink.support.home.FileKind;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,7 +160,7 @@ final class Blobs {
         Path blob = of(path, version);
         Files.setLastModifiedTime(blob, FileTime.fromMillis(version.modified()));
         // The home is private, but sandboxes that run as another user read code from it.
-        boolean code = path.startsWith("dags/") || path.startsWith("shared/");
+        boolean code = FileKind.DAGS.contains(path) || FileKind.SHARED.contains(path);
         Files.setPosixFilePermissions(
                 blob, PosixFilePermissions.fromString(code ? "rw-r--r--" : "rw-------"));
         move(blob, home.resolve(path));

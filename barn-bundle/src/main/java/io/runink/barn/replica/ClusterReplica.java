@@ -9,6 +9,8 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.barn.replica.Publisher.Owner;
 import io.runink.barn.state.decision.BarnError;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -251,7 +253,7 @@ public final class ClusterReplica implements HomeReplica, NodeResponder, AutoClo
         Path root = home.toAbsolutePath().normalize();
         paths.forEach(it -> names.add(root.relativize(it.toAbsolutePath().normalize()).toString()));
         names.removeIf(
-                it -> !ReplicatedPaths.includes(it) && !ReplicatedPaths.DIRECTORIES.contains(it));
+                it -> !FileKind.isReplicated(it) && !ReplicatedPaths.DIRECTORIES.contains(it));
         return names;
     }
 

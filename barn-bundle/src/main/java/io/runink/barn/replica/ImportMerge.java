@@ -3,6 +3,8 @@ package io.runink.barn.replica;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.runink.support.AtomicFiles;
+import io.runink.support.home.FileKind;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -27,12 +29,12 @@ record ImportMerge(Path home, Blobs blobs, BlobTransfer transfer) {
      */
     boolean reconcile(String path, FileVersion listed, String store) throws IOException {
         Path file = home.resolve(path);
-        if (path.startsWith("profiles/")) {
+        if (FileKind.PROFILES.contains(path)) {
             // An erasure rewrites a profile.
             return file.toFile().lastModified() > listed.modified();
         }
-        boolean rows = path.startsWith("quarantine/");
-        if (!path.endsWith(".jsonl") || !(rows || path.startsWith("lineage/"))) {
+        boolean rows = FileKind.QUARANTINE.contains(path);
+        if (!path.endsWith(".jsonl") || !(rows || FileKind.LINEAGE.contains(path))) {
             return false;
         }
         if (!transfer.fetch(path, listed, store, PATIENCE, new HashSet<>())) {

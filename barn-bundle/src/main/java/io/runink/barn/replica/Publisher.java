@@ -4,6 +4,10 @@ import io.runink.api.barn.BarnCommand.PutFacts;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.barn.state.decision.BarnError;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Records local changes in the index, after a majority of the voting nodes has their contents. */
 final class Publisher {
@@ -139,7 +142,8 @@ final class Publisher {
             local = FileVersion.deletedAt(System.currentTimeMillis());
         }
         if (listed != null && listed.sha256().equals(local.sha256())) {
-            if (path.startsWith("dags/") && local.modified() > listed.modified() + USE.toMillis()) {
+            if (FileKind.DAGS.contains(path)
+                    && local.modified() > listed.modified() + USE.toMillis()) {
                 return local;
             }
             Files.setLastModifiedTime(file, FileTime.fromMillis(listed.modified()));

@@ -1,5 +1,7 @@
 package io.runink.barn.replica;
 
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -10,47 +12,25 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Defines which files of a home are replicated. Paths are relative to the home. */
+/** Finds the replicated files of a home. Paths are relative to the home. */
 public final class ReplicatedPaths {
 
     /** The prefix of a fact for each node that has not yet published its earlier files. */
     public static final String IMPORTING = "files/importing/";
 
     public static final List<String> DIRECTORIES =
-            List.of(
-                    "contracts",
-                    "dags",
-                    "erasures",
-                    "history",
-                    "lineage",
-                    "logs/runs",
-                    "profiles",
-                    "quarantine",
-                    "rows",
-                    "shared",
-                    "staged/attempts",
-                    "undo/attempts");
-
-    /** Hidden and temporary files, and names that could leave the home or break the index. */
-    private static final Pattern EXCLUDED =
-            Pattern.compile("/\\.|//|/$|\\.(tmp|writing)$|\\p{Cntrl}");
-
-    /** The history that a node wrote for itself. The retention bundle imports its runs. */
-    private static final Pattern OWN_HISTORY = Pattern.compile("history/\\d{8}\\.jsonl");
+            Stream.of(FileKind.values()).map(FileKind::replicated).toList();
 
     private ReplicatedPaths() {}
 
-    static boolean includes(String path) {
-        return DIRECTORIES.stream().anyMatch(it -> path.startsWith(it + "/"))
-                && !EXCLUDED.matcher(path).find()
-                && !OWN_HISTORY.matcher(path).matches();
-    }
-
     /** Returns the replicated files that exist at or below a path, without links. */
     static List<String> existing(Path home, String path) throws IOException {
-        return existing(home, path, it -> includes(it) && !Files.isSymbolicLink(home.resolve(it)));
+        return existing(
+                home,
+                path,
+                it -> FileKind.isReplicated(it) && !Files.isSymbolicLink(home.resolve(it)));
     }
 
     /**

@@ -15,6 +15,8 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests;
 import io.runink.service.registry.DagRegistry;
+import io.runink.support.home.FileKind;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -65,7 +67,7 @@ public final class DefaultGoldenTests implements GoldenTests {
 
     @Override
     public GoldenHistory history(Caller caller, TestedDag request) {
-        new ServiceContext(services, caller).requireFiles(".tests.json");
+        new ServiceContext(services, caller).files().require(FileKind.DAGS, ".tests.json");
         return new GoldenHistory(new TestResults(services.kernel().home()).of(request.digest()));
     }
 

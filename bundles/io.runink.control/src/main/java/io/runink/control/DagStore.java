@@ -6,6 +6,9 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.control.error.ControlError;
 import io.runink.support.Sha256;
+import io.runink.support.home.DagFiles;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -46,7 +49,7 @@ final class DagStore {
     DagStore(Path home, Clock clock, HomeReplica replica) {
         this.replica = replica;
         this.home = home;
-        this.folder = home.resolve("dags");
+        this.folder = FileKind.DAGS.in(home);
         this.clock = clock;
     }
 
@@ -69,7 +72,7 @@ final class DagStore {
 
     /** Returns the path of a stored DAG. */
     Path file(String digest) {
-        return folder.resolve(digest.substring(digest.indexOf(':') + 1) + ".jar");
+        return new DagFiles(home).jar(digest);
     }
 
     /** Stores a DAG atomically, or touches the existing copy so that retention spares it. */
@@ -85,7 +88,7 @@ final class DagStore {
      *     command may read on any node
      */
     boolean keep(Path file, String sha256) {
-        Path copy = folder.resolve(sha256 + ".file");
+        Path copy = new DagFiles(home).commandFile(sha256);
         try {
             // An apply stores the copy, and the file need not exist in this workspace.
             boolean usable =

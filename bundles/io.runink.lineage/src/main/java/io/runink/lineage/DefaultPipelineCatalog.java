@@ -1,7 +1,6 @@
 package io.runink.lineage;
 
 import io.runink.api.lineage.DatasetName;
-import io.runink.lineage.catalog.HistoryIndex;
 import io.runink.lineage.catalog.PipelineDatasets;
 import io.runink.lineage.catalog.PipelineState;
 import io.runink.service.Caller;
@@ -11,38 +10,36 @@ import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.TraceError;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Answers from an index of the run history, so its cost does not grow with the number of runs. */
 @Component(service = PipelineCatalog.class)
 public final class DefaultPipelineCatalog implements PipelineCatalog {
 
     private final Services services;
-    private final HistoryIndex index;
+
     private final PipelineDatasets datasets = new PipelineDatasets();
 
     @Activate
     public DefaultPipelineCatalog(@Reference Services services) {
         this.services = services;
-        this.index = new HistoryIndex(services.kernel().home());
     }
 
     @Override
     public PipelineList pipelines(Caller caller, CatalogQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         Page<PipelineState> page =
-                query.page()
-                        .of(
-                                PipelineState.visible(context, index, query.herd()),
-                                PipelineState::key);
+                query.page().of(PipelineState.visible(context, query.herd()), PipelineState::key);
         return new PipelineList(
                 page.items().stream().map(PipelineState::describe).toList(),
                 page.total(),
@@ -53,7 +50,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
     public PipelineDetail pipeline(Caller caller, CatalogName name) {
         ServiceContext context = new ServiceContext(services, caller);
         List<PipelineState> found =
-                PipelineState.visible(context, index, name.herd()).stream()
+                PipelineState.visible(context, name.herd()).stream()
                         .filter(it -> it.name().equals(name.name()))
                         .toList();
         if (found.isEmpty()) {
@@ -73,7 +70,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
     public DatasetList datasets(Caller caller, CatalogQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         Set<Dataset> all =
-                datasets.of(context, PipelineState.visible(context, index, query.herd())).keySet();
+                datasets.of(context, PipelineState.visible(context, query.herd())).keySet();
         Page<Dataset> page = query.page().of(all, it -> it.herd() + "/" + it.uri());
         return new DatasetList(page.items(), page.total(), page.next());
     }
@@ -82,7 +79,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
     public Dataset dataset(Caller caller, CatalogName name) {
         ServiceContext context = new ServiceContext(services, caller);
         Map<Dataset, DatasetName> all =
-                datasets.of(context, PipelineState.visible(context, index, name.herd()));
+                datasets.of(context, PipelineState.visible(context, name.herd()));
         Set<DatasetName> known = new LinkedHashSet<>(all.values());
         Optional<DatasetName> sought =
                 new DatasetReference(context, name.name()).dataset(name.name(), known);

@@ -10,17 +10,20 @@ import io.runink.api.plugin.Plugins;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.api.run.RunReport;
 import io.runink.lineage.file.EventFiles;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes lineage for run and pipeline events. A write failure is logged and has no other effect.
@@ -40,10 +43,10 @@ public final class LineageComponent implements RunEvents, PipelineEvents {
             @Reference Plugins plugins,
             @Reference HomeReplica replica) {
         this.replica = replica;
-        this.files = new EventFiles(kernel.home().resolve("lineage"));
+        this.files = new EventFiles(FileKind.LINEAGE.in(kernel.home()));
         lineage =
                 new LineageWriter(
-                        kernel.home().resolve("lineage"),
+                        FileKind.LINEAGE.in(kernel.home()),
                         kernel.version(),
                         name -> step(plugins, name),
                         InstantSource.system());

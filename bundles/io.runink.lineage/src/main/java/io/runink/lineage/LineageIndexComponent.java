@@ -6,17 +6,19 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.plugin.Plugins;
 import io.runink.json.Json;
-import io.runink.lineage.file.EventFiles;
 import io.runink.lineage.index.RunIndex;
-import java.nio.file.Path;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Serves lineage queries from the events stored in the home. */
 @Component(service = LineageIndex.class)
@@ -30,9 +32,12 @@ public final class LineageIndexComponent implements LineageIndex {
     public LineageIndexComponent(@Reference KernelInfo kernel, @Reference Plugins plugins) {
         this.kernel = kernel;
         this.plugins = plugins;
-        Path folder = kernel.home().resolve("lineage");
-        // Use a subdirectory, because retention deletes old files next to the events.
-        index = new RunIndex(new EventFiles(folder), folder.resolve(".index/runs.jsonl"));
+        index = new RunIndex(FileKind.LINEAGE.in(kernel.home()));
+    }
+
+    @Deactivate
+    void stop() {
+        index.close();
     }
 
     @Override

@@ -9,6 +9,10 @@ import io.runink.lineage.catalog.PipelineState;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.DatasetUris;
 import io.runink.service.context.ServiceContext;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The data flows that the caller may see. */
 record VisibleFlows(ServiceContext context) {
@@ -30,7 +33,7 @@ record VisibleFlows(ServiceContext context) {
 
     /** Returns the flows of runs at a given time; null for now. */
     List<DataFlow> completed(@Nullable Instant at) {
-        context.requireFiles("lineage/");
+        context.files().require(FileKind.LINEAGE);
         return context.need(LineageIndex.class)
                 .flows(herd -> context.may(Action.RUN_READ, herd), at);
     }
@@ -59,7 +62,7 @@ record VisibleFlows(ServiceContext context) {
 
     /** Returns the latest DAG of each pipeline that has not run, by herd and name. */
     private Map<List<String>, Path> recorded(Set<List<String>> ran) {
-        context.requireFiles("dags/");
+        context.files().require(FileKind.DAGS);
         DagStore store = new DagStore(context.kernel().home());
         Map<List<String>, Path> latest = new HashMap<>();
         Map<List<String>, FileTime> times = new HashMap<>();

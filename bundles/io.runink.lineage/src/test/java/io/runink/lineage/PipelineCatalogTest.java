@@ -15,7 +15,6 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
-import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.PageRequest;
 import io.runink.service.catalog.PipelineCatalog;
@@ -32,20 +31,20 @@ import io.runink.service.lineage.TraceError;
 import io.runink.service.run.RunSummary;
 import io.runink.service.testing.Samples;
 import io.runink.service.testing.ServiceBench;
-import java.io.BufferedWriter;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class PipelineCatalogTest {
 
@@ -55,13 +54,11 @@ final class PipelineCatalogTest {
     @TempDir Path root;
     private ServiceBench bench;
     private PipelineCatalog catalog;
-    private Path history;
 
     @BeforeEach
     void start() throws IOException {
         bench = new ServiceBench(root);
         catalog = bench.services.need(PipelineCatalog.class);
-        history = Files.createDirectories(bench.home.resolve("history")).resolve("20260101.jsonl");
         new DagStore(bench.home).put(Samples.compiled("demo"));
         bench.barn.submit(new BarnCommand.PutHerd(Herd.named("demo")));
     }
@@ -99,14 +96,8 @@ final class PipelineCatalogTest {
                         ""));
     }
 
-    private void archive(RunRecord... runs) throws IOException {
-        for (RunRecord run : runs) {
-            append(Json.text(run) + "\n");
-        }
-    }
-
-    private void append(String text) throws IOException {
-        Files.writeString(history, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    private void archive(RunRecord... runs) {
+        bench.runs.past.addAll(List.of(runs));
     }
 
     private Pipeline pipeline(String name) {
@@ -164,44 +155,6 @@ final class PipelineCatalogTest {
                 .extracting(RunSummary::status)
                 .startsWith("running", "failed", "completed");
         assertThat(orders.lastCompleted()).extracting(RunSummary::run).isEqualTo("20260101-000039");
-    }
-
-    @Test
-    void followsAppendedLinesAndDeletedFiles() throws IOException {
-        String line = Json.text(run(2, "demo", "Aufträge", RunStatus.FAILED));
-        archive(run(1, "demo", "Aufträge", RunStatus.FAILED));
-        append("not a record\n" + line);
-        assertThat(pipeline("Aufträge").counts().failed()).isEqualTo(1);
-
-        append("\n");
-        assertThat(pipeline("Aufträge").counts().failed()).isEqualTo(2);
-
-        Files.delete(history);
-        assertThat(catalog.pipelines(bench.caller(), ALL).pipelines()).isEmpty();
-    }
-
-    @Test
-    void aNewProcessDoesNotParseIndexedRecordsAgain() throws IOException {
-        int runs = 1200;
-        try (BufferedWriter out = Files.newBufferedWriter(history)) {
-            for (int i = 0; i < runs; i++) {
-                out.write(Json.text(run(i, "demo", "P" + i % 100, RunStatus.COMPLETED)) + "\n");
-            }
-        }
-        PipelineList first = catalog.pipelines(bench.caller(), ALL);
-        assertThat(first.pipelines().stream().mapToLong(it -> it.counts().completed()).sum())
-                .isEqualTo(runs);
-        // Parsing the first record again would now skip it.
-        Files.writeString(history, "x", StandardOpenOption.WRITE);
-
-        assertThat(
-                        new DefaultPipelineCatalog(bench.services.provider())
-                                .pipelines(bench.caller(), ALL))
-                .isEqualTo(first);
-
-        Files.writeString(bench.home.resolve("lineage/.index/pipelines.json"), "{");
-        catalog = new DefaultPipelineCatalog(bench.services.provider());
-        assertThat(pipeline("P0").counts().completed()).isEqualTo(runs / 100 - 1);
     }
 
     @Test

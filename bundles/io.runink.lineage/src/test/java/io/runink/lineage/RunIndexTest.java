@@ -10,22 +10,26 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
-import io.runink.lineage.file.EventFiles;
 import io.runink.lineage.index.RunIndex;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class RunIndexTest {
 
@@ -41,8 +45,16 @@ final class RunIndexTest {
         lineage = new LineageWriter(folder, "1", step -> Optional.empty(), () -> now);
     }
 
+    private final List<RunIndex> opened = new ArrayList<>();
+
     private RunIndex index() {
-        return new RunIndex(new EventFiles(folder), folder.resolve(".index/runs.jsonl"));
+        opened.add(new RunIndex(folder));
+        return opened.getLast();
+    }
+
+    @AfterEach
+    void close() {
+        opened.forEach(RunIndex::close);
     }
 
     private void run(String id, String herd, Dag dag, Map<String, String> uris, RunStatus status) {
@@ -148,7 +160,7 @@ final class RunIndexTest {
         run("r1", "/w/monday.csv");
         List<DataFlow> flows = index().flows(ALL, null);
         assertThat(flows).hasSize(2);
-        Path file = folder.resolve(".index/runs.jsonl");
+        Path file = folder.resolve(".index/flows-1.jsonl");
 
         for (String damage : List.of("", "{\"run\":", Files.readString(file).substring(40))) {
             Files.writeString(file, damage);
@@ -162,7 +174,7 @@ final class RunIndexTest {
     @Test
     void aFolderThatCannotBeReadIsSaid() throws IOException {
         Path file = Files.writeString(folder.resolve("no-folder"), "");
-        RunIndex none = new RunIndex(new EventFiles(file), folder.resolve("index"));
+        RunIndex none = new RunIndex(file);
         assertThatThrownBy(() -> none.flows(ALL, null)).hasMessageStartingWith("RNK-LINEAGE-003");
     }
 
@@ -204,10 +216,11 @@ final class RunIndexTest {
             }
             kept = index;
         }
-        assertThat(Files.size(folder.resolve(".index/runs.jsonl"))).isLessThan(runs * 600L + 4000);
+        assertThat(Files.size(folder.resolve(".index/flows-1.jsonl")))
+                .isLessThan(runs * 600L + 4000);
     }
 
-    private RunIndex kept = new RunIndex(new EventFiles(Path.of("none")), Path.of("none"));
+    private RunIndex kept = new RunIndex(Path.of("none"));
 
     @Test
     void namesAreThoseOfOpenLineage() {
@@ -223,5 +236,44 @@ final class RunIndexTest {
         assertThat(DatasetName.of("csv:///dev/null")).isEmpty();
         assertThat(Objects.requireNonNull(names.get("csv:///w/a b.csv")).uri())
                 .isEqualTo("file:///w/a%20b.csv");
+    }
+
+    @Test
+    void aValueThatAnErasureMasksLeavesTheIndex() throws IOException {
+        run("r1", "/w/alice.csv");
+        RunIndex index = index();
+        assertThat(index.flows(ALL, null).toString()).contains("alice");
+        Path events = folder.resolve("r1.jsonl");
+        Files.writeString(events, Files.readString(events).replace("alice", "*****"));
+
+        assertThat(of(index.flows(ALL, null), "/w/out/readings.json"))
+                .containsExactly("/w/*****.csv by r1");
+        assertThat(folder.resolve(".index/flows-1.jsonl")).content().doesNotContain("alice");
+    }
+
+    @Test
+    void everyQuerySeesTheChangesBeforeIt() throws IOException {
+        Random random = new Random(1);
+        RunIndex index = index();
+        List<String> ids = new ArrayList<>();
+        List<String> writers = new ArrayList<>();
+        for (int step = 0; step < 150; step++) {
+            if (ids.size() > 1 && random.nextInt(3) == 0) {
+                int deleted = random.nextBoolean() ? ids.size() - 1 : random.nextInt(ids.size());
+                Files.delete(folder.resolve(ids.remove(deleted) + ".jsonl"));
+                writers.remove(deleted);
+            } else {
+                String input = "/w/" + random.nextInt(3) + ".csv";
+                ids.add("2026122" + random.nextInt(3) + "-" + step);
+                run(ids.getLast(), input);
+                writers.add(input + " by " + ids.getLast());
+            }
+            if (random.nextInt(10) == 0) {
+                index.close();
+            }
+            assertThat(of(index.flows(ALL, null), "/w/out/readings.json"))
+                    .as("step %d", step)
+                    .containsExactly(writers.getLast());
+        }
     }
 }

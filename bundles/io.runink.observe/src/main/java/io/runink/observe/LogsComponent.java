@@ -2,7 +2,8 @@ package io.runink.observe;
 
 import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
-import java.time.InstantSource;
+import io.runink.support.home.FileKind;
+
 import org.jspecify.annotations.Nullable;
 import org.ops4j.pax.logging.PaxContext;
 import org.ops4j.pax.logging.PaxLogger;
@@ -20,6 +21,8 @@ import org.osgi.service.log.Logger;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+import java.time.InstantSource;
 
 /**
  * The logging backend for pax-logging-api. Once it is registered, the SLF4J, JUL and OSGi loggers
@@ -56,7 +59,7 @@ public final class LogsComponent implements PaxLoggingService {
 
     @Activate
     public LogsComponent(@Reference KernelInfo kernel, Config config) {
-        file = new RotatingLogFile(kernel.home().resolve("logs"), FILE_BYTES);
+        file = new RotatingLogFile(FileKind.LOGS.in(kernel.home()), FILE_BYTES);
         logs = new JsonLogger(file, context, InstantSource.system(), Level.INFO);
         configure(config);
     }

@@ -34,13 +34,16 @@ import io.runink.service.run.RunService;
 import io.runink.service.run.SubmittedRun;
 import io.runink.service.run.TaskStatus;
 import io.runink.service.workflow.WorkflowService;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Starts, lists, inspects and stops runs, with the rights of the caller. */
 @Component(service = RunService.class)
@@ -65,7 +68,7 @@ public final class DefaultRunService implements RunService {
         RunRecord run =
                 timeout == null ? found : RunCompletion.await(context(caller), found, timeout);
         if (run.status() != found.status()) {
-            context(caller).requireFiles("logs/runs/" + run.run());
+            context(caller).files().require(FileKind.LOGS, run.run());
         }
         Optional<RunProgress> progress =
                 run.status() == RunStatus.RUNNING
@@ -104,7 +107,7 @@ public final class DefaultRunService implements RunService {
     @Override
     public RunWait why(Caller caller, RunId run) {
         ServiceContext context = context(caller);
-        RunRecord found = recent(caller, run);
+        RunRecord found = new PastRuns(context).requireRecord(run.id());
         Optional<WaitReason> reason = context.runs().why(found.run());
         boolean server = context.kernel().server();
         return new RunWait(

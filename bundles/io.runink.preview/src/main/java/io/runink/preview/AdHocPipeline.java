@@ -19,6 +19,7 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.file.TextFile;
 import io.runink.service.preview.DatasetProfile;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -251,7 +252,7 @@ final class AdHocPipeline {
                 return new Result(archive.dag(), read(out), report);
             } finally {
                 if (!retain) {
-                    context.deleteFile(archive.jar());
+                    context.files().delete(archive.jar());
                 }
             }
         } catch (IOException e) {

@@ -22,6 +22,12 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -39,9 +45,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Accesses dead-letter queues in buckets with generated pipelines. */
 @Component(service = BucketQueues.class)
@@ -65,7 +68,7 @@ public final class DefaultBucketQueues implements BucketQueues {
     public Path retain(Caller caller, RunRecord run) {
         ServiceContext context = new ServiceContext(services, caller);
         Path home = context.kernel().home();
-        Path stored = home.resolve("quarantine").resolve(run.run() + ".jsonl");
+        Path stored = FileKind.QUARANTINE.in(home).resolve(run.run() + ".jsonl");
         if (Files.exists(stored) || rows(run) == 0) {
             return stored;
         }

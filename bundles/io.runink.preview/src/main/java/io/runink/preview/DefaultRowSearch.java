@@ -17,6 +17,11 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,9 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Searches a source with a generated pipeline, and reads the positions from its row index. */
 @Component(service = RowSearch.class)
@@ -186,7 +188,7 @@ public final class DefaultRowSearch implements RowSearch {
                         }
                         return true;
                     });
-            context.deleteFile(index.file());
+            context.files().delete(index.file());
             if (found.size() != result.rows().size()) {
                 throw new IOException("it does not cover all rows that were found");
             }

@@ -13,6 +13,7 @@ import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.InternalRuns;
 import io.runink.service.context.ServiceContext;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ public record InternalPipeline(
                     new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder));
         } finally {
             // The pipeline must not be run again without an approval.
-            context.deleteFile(new DagStore(context.kernel().home()).jar(archive.digest()));
+            context.files().delete(new DagStore(context.kernel().home()).jar(archive.digest()));
         }
     }
 }

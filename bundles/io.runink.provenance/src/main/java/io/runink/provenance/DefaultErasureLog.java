@@ -10,6 +10,13 @@ import io.runink.service.provenance.Removal;
 import io.runink.support.Sha256;
 import io.runink.support.erasure.DigestKey;
 import io.runink.support.erasure.ErasedKeys;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Stores each erasure as a JSON file in the home, which a cluster replicates. */
 @Component(service = ErasureLog.class)
@@ -39,7 +42,7 @@ public final class DefaultErasureLog implements ErasureLog {
     @Activate
     public DefaultErasureLog(@Reference Services services) {
         this.services = services;
-        this.folder = services.kernel().home().resolve("erasures");
+        this.folder = FileKind.ERASURES.in(services.kernel().home());
     }
 
     @Override

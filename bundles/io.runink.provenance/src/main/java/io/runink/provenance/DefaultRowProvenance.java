@@ -11,6 +11,8 @@ import io.runink.service.Services;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.RowProvenance;
+import io.runink.support.home.FileKind;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -52,7 +54,7 @@ public final class DefaultRowProvenance implements RowProvenance {
                         ? MissingRowSearch.latest(context, query.scenario())
                         : new PastRuns(context).require(id);
         // An earlier run may have read the row.
-        context.requireFiles("rows/", "quarantine/", "dags/");
+        context.files().require(FileKind.ROWS, FileKind.QUARANTINE, FileKind.DAGS);
         // The search is a run of that herd, so the Barn requires permission to start one.
         return new MissingRowSearch(context, run, query.output()).find(query.key());
     }

@@ -22,29 +22,30 @@ import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
-import io.runink.service.history.RunGroups;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunResult;
+import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Finds the run among those that the caller may read, and delegates. */
 @Component(service = {QuarantineService.class, KeyTracking.class})
 public final class DefaultQuarantineService implements QuarantineService, KeyTracking {
 
     private final Services services;
-    private final RunGroups runs;
+
     private final QueueIndex queues = new QueueIndex();
 
     @Activate
     public DefaultQuarantineService(@Reference Services services) {
         this.services = services;
-        this.runs = new RunGroups(services.kernel().home());
     }
 
     @Override
@@ -59,9 +60,9 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
 
     private QuarantineCounter counter(Caller caller, SummaryQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
-        context.requireFiles("quarantine/");
+        context.files().require(FileKind.QUARANTINE);
         return new QuarantineCounter(
-                context, query, new LaterRuns(context, runs, queues.update(context)));
+                context, query, new LaterRuns(context, queues.update(context)));
     }
 
     @Override
@@ -81,7 +82,7 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
             // A worker cannot decrypt corrections.
             caller.listener().warn(e.problems());
         }
-        return new QueuePage(run, query, new LaterRuns(context, runs, queues), lasting).read();
+        return new QueuePage(run, query, new LaterRuns(context, queues), lasting).read();
     }
 
     @Override
@@ -89,7 +90,7 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
         ServiceContext context = new ServiceContext(services, caller);
         RejectingRun run = RejectingRun.of(context, new PastRuns(context).require(request.run()));
         context.require(Action.RUN_RELEASE, run.run().herd());
-        context.requireFiles("quarantine/");
+        context.files().require(FileKind.QUARANTINE);
         return new RowDiscard(run)
                 .corrections(KeyedQueue.lasting(run, queues.update(context), request.filter()));
     }

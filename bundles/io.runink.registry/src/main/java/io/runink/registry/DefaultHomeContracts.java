@@ -6,6 +6,8 @@ import io.runink.service.Services;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.herd.HerdService;
 import io.runink.service.workspace.HomeContracts;
+import io.runink.support.home.FileKind;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -25,7 +27,7 @@ public final class DefaultHomeContracts implements HomeContracts {
     public StoredVersions read(Caller caller, HerdService.HerdName request) {
         caller.workspace().requireLocal("a home");
         // A temporary kernel reads the home of another, which replicates it in the background.
-        new ServiceContext(services, caller).requireFiles("contracts/");
+        new ServiceContext(services, caller).files().require(FileKind.CONTRACTS);
         return new StoredVersions(
                 new ContractStore(services.kernel().lasting(), request.herd()).all());
     }

@@ -1,8 +1,13 @@
 package io.runink.retention;
 
-import io.runink.api.barn.BarnImage;
 import io.runink.api.error.RuninkException;
 import io.runink.retention.RetentionLimits.Stored;
+import io.runink.retention.catalog.RetentionError;
+import io.runink.support.home.FileKind;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -12,14 +17,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The files in a home that accumulate with each run. */
 final class HomeFiles {
@@ -36,18 +37,27 @@ final class HomeFiles {
         return home.resolve(kind.folder());
     }
 
+    Path path(RetainedDirectory kind, Stored file) {
+        return folder(kind).resolve(file.name());
+    }
+
     List<Stored> list(RetainedDirectory kind) {
         List<Stored> files = new ArrayList<>();
-        list(folder(kind), files);
-        if (kind == RetainedDirectory.LOGS) {
-            runOutputs().forEach(it -> list(it, files));
-        }
+        visit(kind, files::add);
         return files;
+    }
+
+    /** Passes on the files one at a time, because there can be millions. */
+    void visit(RetainedDirectory kind, Consumer<Stored> each) {
+        visit(folder(kind), "", each);
+        if (kind == RetainedDirectory.LOGS) {
+            runOutputs().forEach(it -> visit(it, "runs/" + it.getFileName() + "/", each));
+        }
     }
 
     /** Returns the directories with the output of one run each. */
     private List<Path> runOutputs() {
-        File[] runs = home.resolve("logs").resolve("runs").toFile().listFiles();
+        File[] runs = FileKind.LOGS.in(home).resolve("runs").toFile().listFiles();
         return Stream.ofNullable(runs)
                 .flatMap(Stream::of)
                 .map(File::toPath)
@@ -55,10 +65,10 @@ final class HomeFiles {
                 .toList();
     }
 
-    private static void list(Path directory, List<Stored> files) {
+    private static void visit(Path directory, String prefix, Consumer<Stored> each) {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path file : entries) {
-                stored(file, files);
+                stored(file, prefix, each);
             }
         } catch (NoSuchFileException e) {
             // No file of this kind has been written yet.
@@ -71,34 +81,21 @@ final class HomeFiles {
         }
     }
 
-    private static void stored(Path file, List<Stored> into) throws IOException {
+    private static void stored(Path file, String prefix, Consumer<Stored> each) throws IOException {
         try {
             BasicFileAttributes about =
                     Files.readAttributes(
                             file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (about.isRegularFile()) {
-                into.add(new Stored(file, about.size(), about.lastModifiedTime().toInstant()));
+                each.accept(
+                        new Stored(
+                                prefix + file.getFileName(),
+                                about.size(),
+                                about.lastModifiedTime().toInstant()));
             }
         } catch (NoSuchFileException e) {
             // The file was moved or deleted while the directory was being read.
         }
-    }
-
-    /** Returns the files that exceed the limits, and whose relative paths pass a test. */
-    List<Stored> exceeding(
-            RetainedDirectory kind,
-            RetentionLimits bounds,
-            BarnImage image,
-            Instant now,
-            Predicate<String> test) {
-        if (bounds.none()) {
-            return List.of();
-        }
-        Predicate<String> needed = kind.needed(image);
-        Function<Stored, String> name = it -> folder(kind).relativize(it.path()).toString();
-        return bounds.exceeding(list(kind), it -> needed.test(name.apply(it)), now).stream()
-                .filter(it -> test.test(name.apply(it)))
-                .toList();
     }
 
     /** Deletes files and returns their number. Stops if interrupted. */
@@ -109,13 +106,14 @@ final class HomeFiles {
                 if (Thread.currentThread().isInterrupted()) {
                     break;
                 }
+                Path path = path(kind, file);
                 // A run may have started to use the file since the directory was read.
-                if (Files.getLastModifiedTime(file.path()).toInstant().equals(file.changed())
-                        && Files.deleteIfExists(file.path())) {
+                if (Files.getLastModifiedTime(path).toInstant().equals(file.changed())
+                        && Files.deleteIfExists(path)) {
                     deleted++;
-                    if (folder(kind).relativize(file.path()).getNameCount() > 1) {
+                    if (folder(kind).relativize(path).getNameCount() > 1) {
                         // This fails until the last file of the run has been deleted.
-                        boolean _ = file.path().resolveSibling("").toFile().delete();
+                        boolean _ = path.resolveSibling("").toFile().delete();
                     }
                 }
             }

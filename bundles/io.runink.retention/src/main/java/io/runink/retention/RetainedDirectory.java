@@ -9,8 +9,10 @@ import io.runink.api.deploy.Project;
 import io.runink.api.node.NodeOffer;
 import io.runink.api.run.RunRecord;
 import io.runink.api.workflow.Workflow;
+import io.runink.retention.catalog.HistoryFiles;
+import io.runink.support.home.FileKind;
+
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,20 +23,17 @@ enum RetainedDirectory {
     /**
      * Records of finished runs. Runs still in the Barn are retained, or they would be rewritten.
      */
-    HISTORY {
+    HISTORY(FileKind.HISTORY) {
         @Override
         Predicate<String> needed(BarnImage image) {
             Set<String> days =
-                    image.runs().values().stream()
-                            .map(RunFiles::file)
-                            .map(RunFiles::day)
-                            .collect(toSet());
-            return name -> days.contains(RunFiles.day(name));
+                    image.runs().values().stream().map(HistoryFiles::day).collect(toSet());
+            return name -> days.contains(HistoryFiles.day(name));
         }
     },
 
     /** Lineage, one file per run. The file of an unfinished run is still being written. */
-    LINEAGE {
+    LINEAGE(FileKind.LINEAGE) {
         @Override
         Predicate<String> needed(BarnImage image) {
             return name -> open(image, name);
@@ -42,7 +41,7 @@ enum RetainedDirectory {
     },
 
     /** Row indexes, retained like lineage. */
-    ROWS {
+    ROWS(FileKind.ROWS) {
         @Override
         Predicate<String> needed(BarnImage image) {
             return name -> open(image, name);
@@ -54,7 +53,7 @@ enum RetainedDirectory {
      * deployment uses them, or a rollback would. Also the files of external commands, for projects
      * and unfinished runs.
      */
-    DAGS {
+    DAGS(FileKind.DAGS) {
         @Override
         Predicate<String> needed(BarnImage image) {
             Collection<Project> projects = image.automation().projects().values();
@@ -91,7 +90,7 @@ enum RetainedDirectory {
      * Rejected rows by run, and the repairs that replays apply to them by digest. An unfinished
      * replay needs both, and an unfinished run its own rows.
      */
-    QUARANTINE {
+    QUARANTINE(FileKind.QUARANTINE) {
         @Override
         Predicate<String> needed(BarnImage image) {
             Set<String> names =
@@ -106,7 +105,7 @@ enum RetainedDirectory {
     },
 
     /** Rotated logs, stack traces of internal errors, and the output of finished runs. */
-    LOGS {
+    LOGS(FileKind.LOGS) {
         @Override
         Predicate<String> needed(BarnImage image) {
             return name ->
@@ -119,6 +118,12 @@ enum RetainedDirectory {
     private static final Set<String> OPEN_LOGS =
             Set.of("runink.jsonl", "slices.log", "server.log", "kernel.log");
 
+    private final FileKind kind;
+
+    RetainedDirectory(FileKind kind) {
+        this.kind = kind;
+    }
+
     /** Whether a file belongs to an unfinished run. */
     private static boolean open(BarnImage image, String name) {
         RunRecord run = image.runs().get(name.replaceFirst("\\.[a-z]+$", ""));
@@ -130,26 +135,18 @@ enum RetainedDirectory {
 
     /** Returns whether all nodes of a cluster share the file at a relative path. */
     boolean replicates(String name) {
-        return switch (this) {
-                    case LOGS -> name.startsWith("runs/");
-                    case HISTORY -> !SharedHistory.isOwn(name);
-                    default -> true;
-                }
-                && !name.startsWith(".")
-                && !name.endsWith(".tmp")
-                && !name.endsWith(".writing");
+        return FileKind.isReplicated(folder() + "/" + name);
     }
 
-    /** Returns the limits in the settings of a cluster. Row indexes share those of lineage. */
+    /** Returns the limits that settings specify. */
     RetentionLimits limits(Map<String, String> settings) {
-        String prefix = (this == ROWS ? LINEAGE : this).folder();
+        String prefix = kind.retention();
         return new RetentionLimits(
                 Integer.parseInt(settings.getOrDefault(prefix + "-days", "0")),
                 Integer.parseInt(settings.getOrDefault(prefix + "-mib", "0")));
     }
 
-    /** Returns the directory name, which is also the prefix of its settings. */
     String folder() {
-        return name().toLowerCase(Locale.ROOT);
+        return kind.directory();
     }
 }

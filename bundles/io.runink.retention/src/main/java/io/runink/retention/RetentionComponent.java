@@ -5,9 +5,8 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.command.Retention;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
+import io.runink.retention.catalog.IndexedCatalog;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -18,6 +17,13 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Deletes files that exceed the configured limits. A new home has default limits. Without settings,
@@ -116,34 +122,26 @@ public final class RetentionComponent implements Retention {
             @Reference KernelInfo kernel,
             @Reference HomeReplica replica,
             @Reference NodeLink link,
-            Config config) {
+            @Reference IndexedCatalog catalog,
+            Map<String, ?> properties) {
         sweeper =
                 new Sweeper(
                         new HomeFiles(kernel.home()),
+                        catalog,
                         replica,
                         link::leads,
                         kernel.server() ? null : kernel.home().resolve("run/swept"),
                         InstantSource.system());
-        configure(config);
+        configure(properties);
     }
 
     @Modified
-    void configure(Config config) {
+    void configure(Map<String, ?> properties) {
+        Map<String, String> settings = new HashMap<>();
+        properties.forEach((name, value) -> settings.put(name, String.valueOf(value).strip()));
         sweeper.bounds(
-                Map.of(
-                        RetainedDirectory.HISTORY,
-                        new RetentionLimits(config.history$_$days(), config.history$_$mib()),
-                        RetainedDirectory.LINEAGE,
-                        new RetentionLimits(config.lineage$_$days(), config.lineage$_$mib()),
-                        // Row indexes are provenance data too, so they share the lineage limits.
-                        RetainedDirectory.ROWS,
-                        new RetentionLimits(config.lineage$_$days(), config.lineage$_$mib()),
-                        RetainedDirectory.DAGS,
-                        new RetentionLimits(config.dags$_$days(), config.dags$_$mib()),
-                        RetainedDirectory.QUARANTINE,
-                        new RetentionLimits(config.quarantine$_$days(), config.quarantine$_$mib()),
-                        RetainedDirectory.LOGS,
-                        new RetentionLimits(config.logs$_$days(), config.logs$_$mib())));
+                Stream.of(RetainedDirectory.values())
+                        .collect(Collectors.toMap(it -> it, it -> it.limits(settings))));
     }
 
     /** Binds the Barn, which determines the files still in use. Without it, nothing is deleted. */

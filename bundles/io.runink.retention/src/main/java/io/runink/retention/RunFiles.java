@@ -1,71 +1,42 @@
 package io.runink.retention;
 
 import io.runink.api.error.RuninkException;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunReport;
-import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
+import io.runink.retention.catalog.HistoryFiles;
+import io.runink.retention.catalog.RetentionError;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the records of finished runs, one per line, in a file per day. Runs whose IDs start with
  * {@code 20261220}, the day they were created, are in {@code history/20261220.jsonl}.
  */
-final class RunFiles implements RunHistory {
-
-    private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("yyyyMMdd", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    private static final int DAY_CHARS = 8;
-
-    /** Matches a run ID in a line. Quotes inside strings are escaped, so only a key can match. */
-    private static final Pattern RUN = Pattern.compile("\"run\":\"([^\"]+)\"");
-
-    private static final Comparator<RunRecord> NEWEST_FIRST =
-            Comparator.comparing(RunRecord::started).thenComparing(RunRecord::run).reversed();
+final class RunFiles {
 
     private final Path folder;
 
     /** The Barn's runs that are already in the files; null until the files have been read. */
     private @Nullable Set<String> recorded;
-
-    /** By file name. The console requests them at every change, but few files change. */
-    private final Map<String, Failures> failures = new HashMap<>();
-
-    private record Failures(long bytes, long modified, List<RunRecord> runs) {}
 
     RunFiles(Path folder) {
         this.folder = folder;
@@ -86,7 +57,7 @@ final class RunFiles implements RunHistory {
                         .filter(run -> run.status().ended())
                         .collect(
                                 Collectors.groupingBy(
-                                        run -> folder.resolve(file(run)),
+                                        run -> folder.resolve(HistoryFiles.day(run) + ".jsonl"),
                                         TreeMap::new,
                                         Collectors.toList()));
         try {
@@ -115,26 +86,14 @@ final class RunFiles implements RunHistory {
                 cause);
     }
 
-    /** Returns the day with which a file's name begins. */
-    static String day(String file) {
-        return file.substring(0, Math.min(DAY_CHARS, file.length()));
-    }
-
-    /** Returns the name of the file that stores a run. */
-    static String file(RunRecord run) {
-        String id = run.run();
-        boolean dated = id.matches("\\d{8}-.*");
-        return (dated ? id.substring(0, DAY_CHARS) : DAY.format(run.started())) + ".jsonl";
-    }
-
     /** Includes the files of {@link SharedHistory}, which a restored home has. */
     private Set<String> written(Collection<Path> files) throws IOException {
         Set<String> days = new HashSet<>();
-        files.forEach(it -> days.add(day(String.valueOf(it.getFileName()))));
+        files.forEach(it -> days.add(HistoryFiles.day(String.valueOf(it.getFileName()))));
         Set<String> runs = new HashSet<>();
         for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
-            if (name.endsWith(".jsonl") && days.contains(day(name))) {
-                lines(folder.resolve(name), line -> runs.add(id(line)));
+            if (name.endsWith(".jsonl") && days.contains(HistoryFiles.day(name))) {
+                lines(folder.resolve(name), line -> runs.add(HistoryFiles.id(line)));
             }
         }
         return runs;
@@ -166,89 +125,6 @@ final class RunFiles implements RunHistory {
         Files.write(day, lines.toByteArray(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    @Override
-    public synchronized List<RunRecord> since(Instant from) {
-        // A run may be opened shortly after its ID was generated.
-        String first = DAY.format(from.minus(Duration.ofMinutes(1)));
-        return read(
-                day -> day.compareTo(first) >= 0,
-                line -> true,
-                run -> run.started().isBefore(from) ? Optional.empty() : Optional.of(summary(run)));
-    }
-
-    @Override
-    public synchronized List<RunRecord> find(String id) {
-        String begin = id.substring(0, Math.min(DAY_CHARS, id.length()));
-        return read(day -> day.startsWith(begin), line -> id(line).startsWith(id), Optional::of);
-    }
-
-    @Override
-    public synchronized List<RunRecord> failedPartitions() {
-        Set<String> names =
-                Set.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]));
-        failures.keySet().retainAll(names);
-        names.forEach(it -> failures.compute(it, this::currentFailures));
-        return failures.values().stream().flatMap(it -> it.runs().stream()).toList();
-    }
-
-    private Failures currentFailures(String name, @Nullable Failures cached) {
-        long bytes = folder.resolve(name).toFile().length();
-        long modified = folder.resolve(name).toFile().lastModified();
-        if (cached != null && cached.bytes() == bytes && cached.modified() == modified) {
-            return cached;
-        }
-        List<RunRecord> runs =
-                read(
-                        name::equals,
-                        line -> line.contains("\"failed\""),
-                        run ->
-                                Optional.of(summary(run))
-                                        .filter(it ->
-                                                it.status() == RunStatus.FAILED
-                                                        && !it.partition().isEmpty()));
-        return new Failures(bytes, modified, runs);
-    }
-
-    private List<RunRecord> read(
-            Predicate<String> days,
-            Predicate<String> lines,
-            Function<RunRecord, Optional<RunRecord>> runs) {
-        List<RunRecord> found = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file :
-                    files.filter(it ->
-                                    it.toString().endsWith(".jsonl")
-                                            && days.test(it.getFileName().toString()))
-                            .toList()) {
-                lines(
-                        file,
-                        line -> {
-                            if (lines.test(line)) {
-                                runs.apply(record(line)).ifPresent(found::add);
-                            }
-                        });
-            }
-        } catch (NoSuchFileException e) {
-            // No run has finished yet.
-        } catch (IOException | IllegalArgumentException e) {
-            throw new RuninkException(
-                    RetentionError.NOT_READ.problem(
-                            "the run history in '" + folder + "' cannot be read: " + e,
-                            "check that the home's owner can read it, and restore or remove any"
-                                    + " modified file"),
-                    e);
-        }
-        // Earlier versions recorded a replay again at each start.
-        Set<String> seen = new HashSet<>();
-        found.removeIf(it -> !seen.add(it.run()));
-        found.sort(NEWEST_FIRST);
-        return found;
-    }
-
-    private static RunRecord record(String line) {
-        return Json.read(line.getBytes(StandardCharsets.UTF_8), RunRecord.class);
-    }
-
     /** Reads the complete lines of a file, if it exists. */
     static void lines(Path day, Consumer<String> each) throws IOException {
         try {
@@ -261,43 +137,5 @@ final class RunFiles implements RunHistory {
         } catch (NoSuchFileException e) {
             // No run from that day has finished, or the file has been deleted.
         }
-    }
-
-    /** Keys are sorted, so the record's ID follows nested ones, such as that of a replayed run. */
-    static String id(String line) {
-        return RUN.matcher(line)
-                .results()
-                .reduce((_, last) -> last)
-                .map(it -> it.group(1))
-                .orElse("");
-    }
-
-    /** Drops the details, because step metrics for thousands of runs would not fit in memory. */
-    private static RunRecord summary(RunRecord run) {
-        RunReport report = run.report();
-        return new RunRecord(
-                run.run(),
-                run.herd(),
-                run.scenario(),
-                run.dagDigest(),
-                List.of(),
-                run.started(),
-                run.status(),
-                List.of(),
-                report == null
-                        ? null
-                        : new RunReport(
-                                report.run(),
-                                report.herd(),
-                                report.status(),
-                                report.dag(),
-                                report.isolation(),
-                                report.rows(),
-                                List.of(),
-                                List.of(),
-                                report.dlq(),
-                                report.millis(),
-                                report.problems().stream().limit(1).toList()),
-                run.origin());
     }
 }

@@ -3,7 +3,10 @@ package io.runink.retention;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
+import io.runink.retention.catalog.HistoryFiles;
 import io.runink.support.AtomicFiles;
+import io.runink.support.home.FileKind;
+
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -45,9 +48,8 @@ final class SharedHistory {
         this.replica = replica;
     }
 
-    /** Returns whether a file name is that of a history which a node wrote for itself. */
-    static boolean isOwn(String name) {
-        return name.matches("\\d{8}\\.jsonl");
+    private static boolean isOwn(String name) {
+        return FileKind.isOwnHistory(FileKind.HISTORY.directory() + "/" + name);
     }
 
     /** Moves the runs of this node's own files to the shared ones, unless they are there. */
@@ -58,8 +60,11 @@ final class SharedHistory {
                 SortedMap<String, Supplier<byte[]>> runs = new TreeMap<>();
                 RunFiles.lines(
                         own,
-                        it -> runs.put(RunFiles.id(it), () -> it.getBytes(StandardCharsets.UTF_8)));
-                append(RunFiles.day(name), runs, names(), own.toFile().lastModified());
+                        it ->
+                                runs.put(
+                                        HistoryFiles.id(it),
+                                        () -> it.getBytes(StandardCharsets.UTF_8)));
+                append(HistoryFiles.day(name), runs, names(), own.toFile().lastModified());
                 Files.deleteIfExists(own);
                 parts.clear();
             }
@@ -74,9 +79,9 @@ final class SharedHistory {
         known.stream()
                 .filter(it -> it.status().ended())
                 .forEach(it ->
-                        days.computeIfAbsent(RunFiles.day(RunFiles.file(it)), _ -> new TreeMap<>())
+                        days.computeIfAbsent(HistoryFiles.day(it), _ -> new TreeMap<>())
                                 .put(it.run(), () -> Json.bytes(it)));
-        parts.keySet().removeIf(it -> !days.containsKey(RunFiles.day(it)));
+        parts.keySet().removeIf(it -> !days.containsKey(HistoryFiles.day(it)));
         List<String> names = names();
         try {
             for (var day : days.entrySet()) {
@@ -134,7 +139,7 @@ final class SharedHistory {
                 || part.modified() != file.lastModified()) {
             Set<String> runs = new HashSet<>();
             part = new Part(file.length(), file.lastModified(), runs);
-            RunFiles.lines(file.toPath(), it -> runs.add(RunFiles.id(it)));
+            RunFiles.lines(file.toPath(), it -> runs.add(HistoryFiles.id(it)));
             parts.put(name, part);
         }
         return part;

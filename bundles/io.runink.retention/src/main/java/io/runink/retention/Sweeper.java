@@ -7,31 +7,47 @@ import io.runink.api.command.Retention;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.retention.RetentionLimits.Stored;
+import io.runink.retention.catalog.IndexedCatalog;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Applies the retention limits when the Barn becomes available, when they change, and hourly. */
+/**
+ * Applies the retention limits when the Barn becomes available, when they change, and periodically.
+ */
 final class Sweeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
+    /** The pause between the sweeps of commands, and the longest between those of a server. */
     private static final Duration PAUSE = Duration.ofHours(1);
+
+    private static final Duration SERVER_PAUSE = Duration.ofMinutes(5);
+
+    /** A server that has many files spends at most this fraction of its time on sweeps. */
+    private static final int PAUSE_PER_SWEEP = 100;
 
     /** Time allowed for a deletion in progress to finish. */
     private static final long CLOSING_SECONDS = 5;
@@ -40,6 +56,7 @@ final class Sweeper implements AutoCloseable {
     private static final int BATCH = 256;
 
     private final HomeFiles files;
+    private final IndexedCatalog catalog;
     private final HomeReplica replica;
     private final BooleanSupplier leads;
     private final @Nullable Path mark;
@@ -49,6 +66,10 @@ final class Sweeper implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("retention").factory());
     private volatile Map<RetainedDirectory, RetentionLimits> bounds = Map.of();
     private volatile @Nullable Barn barn;
+    private long due = System.nanoTime();
+
+    /** Whether the current sweep has deleted files. */
+    private boolean changed;
 
     /**
      * Creates a sweeper that is idle until it has limits and a Barn.
@@ -58,18 +79,23 @@ final class Sweeper implements AutoCloseable {
      */
     Sweeper(
             HomeFiles files,
+            IndexedCatalog catalog,
             HomeReplica replica,
             BooleanSupplier leads,
             @Nullable Path mark,
             InstantSource clock) {
         this.files = files;
+        this.catalog = catalog;
         this.replica = replica;
         this.leads = leads;
         this.mark = mark;
         this.clock = clock;
         ScheduledFuture<?> _ =
                 worker.scheduleWithFixedDelay(
-                        this::hourly, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+                        this::sweepIfDue,
+                        SERVER_PAUSE.toMillis(),
+                        SERVER_PAUSE.toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     void bounds(Map<RetainedDirectory, RetentionLimits> wanted) {
@@ -82,7 +108,7 @@ final class Sweeper implements AutoCloseable {
 
     void barn(Barn store) {
         barn = store;
-        worker.execute(this::hourly);
+        worker.execute(this::sweepIfDue);
     }
 
     void withoutBarn(Barn store) {
@@ -91,7 +117,7 @@ final class Sweeper implements AutoCloseable {
         }
     }
 
-    private void hourly() {
+    private void sweepIfDue() {
         Instant last = Instant.MIN;
         if (mark != null) {
             try {
@@ -100,8 +126,10 @@ final class Sweeper implements AutoCloseable {
                 // No sweep has run in this home yet.
             }
         }
-        if (last.isBefore(clock.instant().minus(PAUSE))) {
+        long start = System.nanoTime();
+        if (start - due >= 0 && last.isBefore(clock.instant().minus(PAUSE))) {
             sweep();
+            due = start + Math.min(PAUSE.toNanos(), PAUSE_PER_SWEEP * (System.nanoTime() - start));
         }
     }
 
@@ -118,22 +146,19 @@ final class Sweeper implements AutoCloseable {
             }
             BarnImage image = store.image();
             now.forEach((kind, bound) -> {
-                List<Stored> own =
-                        files.exceeding(
-                                kind,
-                                bound,
-                                image,
-                                clock.instant(),
-                                it -> !shared || !kind.replicates(it));
-                log(kind, files.delete(kind, own));
+                sweep(kind, bound, image, it -> !shared || !kind.replicates(it));
             });
             if (shared && leads.getAsBoolean()) {
                 sweepCluster(store);
             }
+            // The index must not outlast deleted runs. A command updates it only if there are any.
+            if (mark == null || changed) {
+                catalog.refresh();
+            }
             if (mark != null && !Thread.currentThread().isInterrupted()) {
                 Files.write(mark, new byte[0]);
             }
-        } catch (RuninkException | IOException e) {
+        } catch (RuninkException | IOException | UncheckedIOException e) {
             LOG.warn("cleanup of the home failed and will be retried: {}", e.getMessage());
         }
     }
@@ -143,35 +168,81 @@ final class Sweeper implements AutoCloseable {
         var _ = replica.sync();
         BarnImage image = store.image();
         Map<String, String> settings = SharedSettings.of(image).retention().orElse(Map.of());
-        int total = 0;
+        changed = false;
         try {
             for (RetainedDirectory kind : RetainedDirectory.values()) {
-                List<Stored> old =
-                        files.exceeding(
-                                kind,
-                                kind.limits(settings),
-                                image,
-                                clock.instant(),
-                                kind::replicates);
-                for (List<Stored> batch :
-                        old.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-                    int deleted =
-                            replica.change(
-                                    batch.stream().map(Stored::path).toList(),
-                                    () -> files.delete(kind, batch));
-                    log(kind, deleted);
-                    total += deleted;
-                }
+                sweep(kind, kind.limits(settings), image, kind::replicates);
             }
         } finally {
-            List<String> pending = total == 0 ? List.of() : replica.confirm();
+            List<String> pending = changed ? replica.confirm() : List.of();
             if (!pending.isEmpty()) {
                 LOG.info("{} will delete these files later", pending);
             }
         }
     }
 
-    private void log(RetainedDirectory kind, int deleted) {
+    /** Applies limits to a directory, but changes only the files whose names pass a test. */
+    private void sweep(
+            RetainedDirectory kind,
+            RetentionLimits limits,
+            BarnImage image,
+            Predicate<String> own) {
+        if (limits.none()) {
+            return;
+        }
+        Instant now = clock.instant();
+        Predicate<String> neededName = kind.needed(image);
+        Predicate<Stored> needed = it -> neededName.test(it.name());
+        Predicate<Stored> free = it -> !it.isRecent(now) && own.test(it.name()) && !needed.test(it);
+        List<Stored> expired = new ArrayList<>();
+        LongSummaryStatistics rest = new LongSummaryStatistics();
+        files.visit(
+                kind,
+                it -> {
+                    if (limits.expired(it, now) && free.test(it)) {
+                        expired.add(it);
+                    } else {
+                        rest.accept(it.bytes());
+                    }
+                });
+        delete(kind, expired);
+        List<Stored> all = rest.getSum() > limits.bytes() ? files.list(kind) : List.of();
+        if (all.stream().noneMatch(free)) {
+            return;
+        }
+        if (kind == RetainedDirectory.HISTORY) {
+            new HistoryThinning(files, catalog, replica)
+                    .apply(
+                            limits,
+                            all.stream()
+                                    .filter(free)
+                                    .map(Stored::name)
+                                    .collect(Collectors.toSet()));
+            all = files.list(kind);
+        }
+        delete(
+                kind,
+                limits.exceeding(new Owners(catalog).of(kind, all), needed, now).stream()
+                        .filter(free)
+                        .toList());
+    }
+
+    private void delete(RetainedDirectory kind, List<Stored> old) {
+        int deleted = 0;
+        for (List<Stored> batch :
+                old.stream()
+                        .sorted(Comparator.comparing(Stored::changed))
+                        .gather(Gatherers.windowFixed(BATCH))
+                        .toList()) {
+            changed = true;
+            // Files that only this node has must be deleted even if the cluster has no leader.
+            deleted +=
+                    batch.stream().anyMatch(it -> kind.replicates(it.name()))
+                            ? replica.change(
+                                    batch.stream().map(it -> files.path(kind, it)).toList(),
+                                    () -> files.delete(kind, batch))
+                            : files.delete(kind, batch);
+        }
         if (deleted > 0) {
             LOG.info("deleted {} files of '{}'", deleted, files.folder(kind));
         }
@@ -182,13 +253,14 @@ final class Sweeper implements AutoCloseable {
         List<Retention.Kept> kept = new ArrayList<>();
         for (RetainedDirectory kind : RetainedDirectory.values()) {
             RetentionLimits bound = bounds.getOrDefault(kind, new RetentionLimits(0, 0));
-            List<RetentionLimits.Stored> all = files.list(kind);
+            LongSummaryStatistics all = new LongSummaryStatistics();
+            files.visit(kind, it -> all.accept(it.bytes()));
             kept.add(
                     new Retention.Kept(
                             kind.folder(),
                             files.folder(kind),
-                            all.size(),
-                            all.stream().mapToLong(RetentionLimits.Stored::bytes).sum(),
+                            Math.toIntExact(all.getCount()),
+                            all.getSum(),
                             bound.days(),
                             bound.mebibytes()));
         }

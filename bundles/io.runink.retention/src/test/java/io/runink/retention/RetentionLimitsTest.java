@@ -3,11 +3,12 @@ package io.runink.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.retention.RetentionLimits.Stored;
-import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 final class RetentionLimitsTest {
 
@@ -16,10 +17,10 @@ final class RetentionLimitsTest {
     private static final Stored NEW = file("new", Duration.ofMinutes(30));
     private static final Stored WEEK = file("week", Duration.ofDays(7));
     private static final Stored MONTH = file("month", Duration.ofDays(30));
-    private static final List<Stored> ALL = List.of(WEEK, NEW, MONTH);
+    private static final List<List<Stored>> ALL = List.of(List.of(WEEK, NEW, MONTH));
 
     private static Stored file(String name, Duration age) {
-        return new Stored(Path.of(name), 1 << 20, NOW.minus(age));
+        return new Stored(name, 1 << 20, NOW.minus(age));
     }
 
     private static boolean unneeded(Stored file) {
@@ -54,7 +55,21 @@ final class RetentionLimitsTest {
                 .containsExactly(WEEK);
         assertThat(
                         new RetentionLimits(1, 1)
-                                .exceeding(List.of(NEW, NEW), RetentionLimitsTest::unneeded, NOW))
+                                .exceeding(
+                                        List.of(List.of(NEW, NEW)),
+                                        RetentionLimitsTest::unneeded,
+                                        NOW))
                 .isEmpty();
+    }
+
+    @Test
+    void anOwnerWithinItsShareLosesNothingEvenIfTheLimitCannotBeMet() {
+        assertThat(
+                        new RetentionLimits(0, 3)
+                                .exceeding(
+                                        List.of(List.of(MONTH), List.of(WEEK, NEW, NEW, NEW)),
+                                        RetentionLimitsTest::unneeded,
+                                        NOW))
+                .containsExactly(WEEK);
     }
 }

@@ -1,17 +1,24 @@
 package io.runink.retention;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.Objects.requireNonNull;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.plan.RowReplay;
+import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +29,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class RunHistoryTest {
 
@@ -63,7 +67,7 @@ final class RunHistoryTest {
     }
 
     private List<String> found(String id) {
-        return new RunFiles(folder).find(id).stream().map(RunRecord::run).toList();
+        return history().find(id).stream().map(RunRecord::run).toList();
     }
 
     private Path sunday() {
@@ -77,13 +81,12 @@ final class RunHistoryTest {
         assertThat(found("2026")).containsExactly(SUNDAY, MONDAY);
         assertThat(found("20261214-08")).containsExactly(MONDAY);
         assertThat(found("20261215")).isEmpty();
-        assertThat(new RunFiles(folder).find(SUNDAY))
-                .containsExactly(barn.image().runs().get(SUNDAY));
+        assertThat(history().find(SUNDAY)).containsExactly(barn.image().runs().get(SUNDAY));
     }
 
     @Test
     void failedPartitionsFollowAppendedAndDeletedFiles() throws IOException {
-        RunFiles files = new RunFiles(folder);
+        RunHistory files = history();
         assertThat(files.failedPartitions()).isEmpty();
         List<String> runs = List.of("20261220-100000-00004", "20261220-100000-00005");
         for (String run : runs) {
@@ -125,7 +128,7 @@ final class RunHistoryTest {
     @Test
     void runsSinceAMomentHaveTheirCounts() {
         kernel(() -> end(SUNDAY));
-        RunFiles files = new RunFiles(folder);
+        RunHistory files = history();
 
         List<RunRecord> since = files.since(Instant.parse("2026-12-20T08:00:00Z"));
 
@@ -137,7 +140,7 @@ final class RunHistoryTest {
     @Test
     void withoutHistoryNothingIsFound() {
         assertThat(found(SUNDAY)).isEmpty();
-        assertThat(new RunFiles(folder).since(Instant.EPOCH)).isEmpty();
+        assertThat(history().since(Instant.EPOCH)).isEmpty();
     }
 
     @Test
@@ -158,7 +161,7 @@ final class RunHistoryTest {
         kernel(() -> end(SUNDAY));
         Files.writeString(sunday(), "{\"run\":\"20261220-x\n", StandardOpenOption.APPEND);
 
-        assertThatThrownBy(() -> new RunFiles(folder).since(Instant.EPOCH))
+        assertThatThrownBy(() -> history().since(Instant.EPOCH))
                 .hasMessageStartingWith("RNK-RETENTION-002");
     }
 
@@ -245,5 +248,9 @@ final class RunHistoryTest {
         }
         assertThat(lines).isEqualTo(402);
         assertThat(folder.resolve("20261220-00001.jsonl")).exists();
+    }
+
+    private RunHistory history() {
+        return new CatalogHistory(TestRuns.catalog(home));
     }
 }

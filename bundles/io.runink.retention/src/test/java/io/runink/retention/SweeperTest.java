@@ -9,6 +9,12 @@ import io.runink.api.node.HomeReplica;
 import io.runink.api.run.RunStatus;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +25,6 @@ import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class SweeperTest {
 
@@ -76,7 +78,12 @@ final class SweeperTest {
 
     private Sweeper sweeper(@Nullable Path mark) {
         return new Sweeper(
-                new HomeFiles(home), HomeReplica.NONE, () -> true, mark, InstantSource.fixed(NOW));
+                new HomeFiles(home),
+                TestRuns.catalog(home),
+                HomeReplica.NONE,
+                () -> true,
+                mark,
+                InstantSource.fixed(NOW));
     }
 
     private static Map<RetainedDirectory, RetentionLimits> all(RetentionLimits bounds) {
@@ -166,6 +173,7 @@ final class SweeperTest {
         try (Sweeper sweeper =
                 new Sweeper(
                         new HomeFiles(home),
+                        TestRuns.catalog(home),
                         replica,
                         () -> leads,
                         mark,

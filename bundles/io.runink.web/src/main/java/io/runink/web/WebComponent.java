@@ -8,20 +8,14 @@ import io.runink.api.web.WebServer;
 import io.runink.api.web.WebSettings;
 import io.runink.service.Services;
 import io.runink.service.gateway.Gateway;
+import io.runink.support.home.FileKind;
 import io.runink.web.api.Api;
 import io.runink.web.http.AccessLog;
 import io.runink.web.http.Certificates;
 import io.runink.web.http.HttpServer;
 import io.runink.web.routes.Operations;
 import io.runink.web.site.SignInPages;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.util.Optional;
-import javax.net.ssl.X509ExtendedKeyManager;
+
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -32,6 +26,16 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+
+import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
  * Runs the HTTP server. Without {@code WebSettings}, no class of this bundle is loaded. The server
@@ -76,7 +80,7 @@ public final class WebComponent implements WebServer {
         this.kernel = services.kernel();
         this.commands = commands;
         this.gateway = gateway;
-        this.log = new AccessLog(kernel.home().resolve("logs"), gateway::pseudonym);
+        this.log = new AccessLog(FileKind.LOGS.in(kernel.home()), gateway::pseudonym);
         this.url = kernel.home().resolve("run/http.url");
         this.problem = kernel.home().resolve("run/http.problem");
         this.opening = Thread.ofPlatform().name("runink-web-start").daemon().start(this::open);

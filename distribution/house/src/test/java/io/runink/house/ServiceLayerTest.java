@@ -5,16 +5,19 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /** Adapters parse and render; services authorize and decide. */
 final class ServiceLayerTest {
@@ -39,7 +42,9 @@ final class ServiceLayerTest {
      * Platform services that do not check the caller's rights themselves, or that decide on them.
      */
     private static final String PRIVILEGED =
-            "io\\.runink\\.api\\.\\w+\\.(Barn|BarnCluster|BarnImage|Authorizer|DecisionLog|Runs|RunHistory|Deployments|SecretStore|Sealer|PluginAdmin|LineageIndex|NodeLink)";
+            ".*\\.RunCatalog|io\\.runink\\.api\\.\\w+\\.(Barn|BarnCluster|BarnImage|Authorizer"
+                    + "|DecisionLog|Runs|RunHistory|Deployments"
+                    + "|SecretStore|Sealer|PluginAdmin|LineageIndex|NodeLink)";
 
     private static final Pattern UNTYPED_MAP =
             Pattern.compile("Map<[\\w.]+, (java\\.lang\\.Object|\\?)>");

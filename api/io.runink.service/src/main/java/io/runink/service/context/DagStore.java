@@ -1,15 +1,15 @@
 package io.runink.service.context;
 
 import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.Outcome;
-import io.runink.api.run.RunMonitor;
 import io.runink.service.ServiceError;
 import io.runink.service.file.AtomicFile;
 import io.runink.support.Sha256;
+import io.runink.support.home.DagFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,10 +36,10 @@ public final class DagStore {
 
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
 
-    private final Path folder;
+    private final DagFiles paths;
 
     public DagStore(Path home) {
-        this.folder = home.resolve("dags");
+        this.paths = new DagFiles(home);
     }
 
     /** Stores a pipeline. */
@@ -62,7 +62,7 @@ public final class DagStore {
                 .forEach((name, sha256) -> {
                     byte[] content = files.get(name);
                     if (content != null && Sha256.hex(content).equals(sha256)) {
-                        AtomicFile.write(folder.resolve(sha256 + ".file"), name, content);
+                        AtomicFile.write(paths.commandFile(sha256), name, content);
                         digests.add(sha256);
                     }
                 });
@@ -73,7 +73,7 @@ public final class DagStore {
     public static void publish(ServiceContext context, Dag dag, String digest) {
         DagStore store = new DagStore(context.kernel().home());
         List<Path> files = new ArrayList<>(List.of(store.jar(digest)));
-        dag.sources().values().forEach(it -> files.add(store.folder.resolve(it + ".file")));
+        dag.sources().values().forEach(it -> files.add(store.paths.commandFile(it)));
         // Publishing an absent file would delete it on the other nodes.
         context.replica().publish(files.stream().filter(Files::exists).toList());
     }
@@ -124,16 +124,9 @@ public final class DagStore {
      * file is missing if it was deleted or, before files are replicated, no reachable node has it.
      */
     public static Path fetched(ServiceContext context, String digest) {
-        Path jar = new DagStore(context.kernel().home()).jar(digest);
-        if (Files.exists(jar) || !isDigest(digest)) {
-            return jar;
-        }
-        if (context.replica().active()) {
-            context.requireFiles(name(digest), "dags" + ServiceContext.NOT_IMPORTED);
-        } else if (!context.need(Barn.class).alone()) {
-            context.need(RunMonitor.class).bringDag(digest);
-        }
-        return jar;
+        return isDigest(digest)
+                ? context.files().fetchDag(digest)
+                : new DagStore(context.kernel().home()).jar(digest);
     }
 
     /** Returns a pipeline; empty if this home does not have it, or cannot read its format. */
@@ -154,11 +147,6 @@ public final class DagStore {
 
     /** Returns the path at which a pipeline is stored, if it exists. */
     public Path jar(String digest) {
-        return folder.resolve(name(digest));
-    }
-
-    static String name(String digest) {
-        // A digest begins with its algorithm: sha256:…
-        return digest.substring(digest.indexOf(':') + 1) + ".jar";
+        return paths.jar(digest);
     }
 }

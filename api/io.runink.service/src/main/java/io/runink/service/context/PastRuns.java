@@ -1,23 +1,23 @@
 package io.runink.service.context;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.DatasetUri;
+import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.RowIndex;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.run.RunPurpose;
+import io.runink.service.run.RunCatalog;
+import io.runink.service.run.RunFilter;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,39 +25,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Looks up runs in the Barn and, if it no longer retains them, in the home's history. */
 public final class PastRuns {
 
     private final ServiceContext context;
+    private final StoredRuns stored;
 
     /** Creates a view of the runs that the caller may see. */
     public PastRuns(ServiceContext context) {
         this.context = context;
+        this.stored = new StoredRuns(context);
     }
 
-    /** Returns the runs that started at or after a time, newest first. */
-    public List<RunRecord> since(Instant from) {
-        Map<String, RunRecord> runs = new HashMap<>();
-        visible(history().since(from)).forEach(it -> runs.put(it.run(), it));
-        context.runs().list().stream()
-                .filter(it -> !it.started().isBefore(from))
-                .forEach(it -> runs.put(it.run(), it));
-        return runs.values().stream()
-                .sorted(
-                        Comparator.comparing(RunRecord::started)
-                                .thenComparing(RunRecord::run)
-                                .reversed())
-                .toList();
+    /** Limits a filter by the caller's policies, as the Barn does for its own runs. */
+    public RunFilter visible(RunFilter filter) {
+        Map<String, Boolean> herds = new HashMap<>();
+        return filter.where(
+                it -> herds.computeIfAbsent(it.herd(), herd -> context.may(Action.RUN_READ, herd)));
     }
 
-    /** Returns all completed runs except internal ones, newest first. Reports may lack details. */
+    /** Returns the selected runs, newest first. */
+    public Stream<RunRecord> select(RunFilter filter) {
+        return stored.select(visible(filter));
+    }
+
+    /** Returns the latest run that passes a test. Reads the history only if the Barn has none. */
+    public Optional<RunRecord> latest(RunFilter filter, Predicate<RunRecord> test) {
+        return context.runs().list().stream()
+                .filter(filter::matches)
+                .filter(test)
+                .findFirst()
+                .or(() -> select(filter).filter(test).findFirst());
+    }
+
+    /**
+     * Returns the latest run of each {@link #version}, partition and status, except internal ones.
+     * They are ordered newest first, and their reports lack details.
+     */
+    public List<RunRecord> latestOfEach() {
+        RunCatalog.Summary<String, LatestRun> summary = stored.summary(LatestRun.ALL);
+        if (!summary.damage().isEmpty()) {
+            throw new RuninkException(summary.damage());
+        }
+        return withoutDetails(summary.values().values().stream().map(LatestRun::run).toList());
+    }
+
+    /** Returns those of {@link #latestOfEach} that completed. */
     public List<RunRecord> completed() {
-        return since(Instant.EPOCH).stream()
-                .filter(it -> it.status() == RunStatus.COMPLETED)
-                .filter(it -> RunPurpose.of(it) != RunPurpose.TRIAL)
-                .toList();
+        return latestOfEach().stream().filter(it -> it.status() == RunStatus.COMPLETED).toList();
+    }
+
+    /** Returns the runs that have exactly these IDs, newest first. Their reports lack details. */
+    public List<RunRecord> withoutDetails(Collection<String> ids) {
+        return find(ids).map(RunCatalog::withoutDetails).sorted(RunCatalog.NEWEST_FIRST).toList();
     }
 
     /**
@@ -98,7 +121,7 @@ public final class PastRuns {
                             partitions.add(List.of(version(run), run.partition()));
                         });
             } else if (partitions.add(List.of(version(run), run.partition()))) {
-                bring(run);
+                context.files().fetch(run);
             }
         }
         return List.copyOf(latest.values());
@@ -106,11 +129,7 @@ public final class PastRuns {
 
     /** Brings all replicated lineage into this home, or else that of the latest runs. */
     public void fetchLineage() {
-        if (context.replica().active()) {
-            context.requireFiles("lineage/", "dags/");
-        } else if (!context.need(Barn.class).alone()) {
-            var _ = fetchLatest(completed());
-        }
+        context.files().fetchLineage(() -> fetchLatest(completed()));
     }
 
     /** Returns the datasets that a run's sinks wrote; empty for a dry run. */
@@ -131,30 +150,18 @@ public final class PastRuns {
     /** Finds a run, and brings its files into this home. Throws if a replicated one is missing. */
     public Optional<RunRecord> find(String id) {
         Optional<RunRecord> found = known(id);
-        found.ifPresent(this::bring);
+        found.ifPresent(context.files()::fetch);
         return found;
     }
 
-    /** Brings the files of a run into this home. Throws if a replicated one is missing. */
-    public void bring(RunRecord run) {
-        if (context.replica().active()) {
-            Path lineage = context.kernel().home().resolve("lineage").resolve(run.run() + ".jsonl");
-            context.requireFiles(run.run(), DagStore.name(run.dagDigest()));
-            if (run.status().ended() && Files.notExists(lineage)) {
-                context.requireFiles("lineage" + ServiceContext.NOT_IMPORTED);
-            }
-        } else if (run.status().ended()) {
-            context.runs().bring(run.run());
-        }
+    /** Returns the runs that have exactly these IDs, in any order and without their files. */
+    public Stream<RunRecord> find(Collection<String> ids) {
+        return stored.find(ids).filter(visible(RunFilter.ALL)::matches);
     }
 
     /** Returns the row index of an internal run that has just ended, possibly on another node. */
     public RowIndex rowIndex(String run) throws IOException {
-        if (context.replica().active()) {
-            context.requireFiles("rows/" + run);
-        } else {
-            context.runs().bring(run);
-        }
+        context.files().fetch(FileKind.ROWS, run);
         return RowIndex.read(context.kernel().home(), run)
                 .orElseThrow(() -> new IOException("run '" + run + "' has no row index"));
     }
@@ -166,12 +173,14 @@ public final class PastRuns {
 
     /** Like {@link #require}, but needs only the run's logs. Its rows may take long to copy. */
     public RunRecord requireWithLogs(String id) {
-        if (!context.replica().active()) {
-            return require(id);
-        }
-        RunRecord run = known(id).orElseThrow(() -> unknown(id));
-        context.requireFiles("logs/runs/" + run.run());
+        RunRecord run = requireRecord(id);
+        context.files().fetchLogs(run);
         return run;
+    }
+
+    /** Like {@link #require}, but without the files of the run. */
+    public RunRecord requireRecord(String id) {
+        return known(id).orElseThrow(() -> unknown(id));
     }
 
     /** Returns a run that the Barn still stores, or rejects the ID. */
@@ -190,29 +199,21 @@ public final class PastRuns {
                 "use the ID of a run, DAG or contract, or run the command on the server's machine");
     }
 
+    /** Finds a run by its ID or a unique prefix, without its files. */
     private Optional<RunRecord> known(String id) {
+        RunFilter visible = visible(RunFilter.ALL);
         return context.runs()
                 .find(id)
+                .or(() ->
+                        stored.catalog().recorded(Set.of(id)).filter(visible::matches).findFirst())
                 .or(() -> {
-                    List<RunRecord> past = visible(history().find(id));
-                    return past.stream()
-                            .filter(it -> past.size() == 1 || it.run().equals(id))
-                            .findFirst();
+                    List<RunRecord> past =
+                            stored.catalog()
+                                    .withPrefix(id)
+                                    .filter(visible::matches)
+                                    .limit(2)
+                                    .toList();
+                    return past.stream().filter(_ -> past.size() == 1).findFirst();
                 });
-    }
-
-    private RunHistory history() {
-        context.requireFiles("history/");
-        return context.need(RunHistory.class);
-    }
-
-    /** Filters runs by the caller's policies, as the Barn does for its own runs. */
-    private List<RunRecord> visible(List<RunRecord> past) {
-        Map<String, Boolean> herds = new HashMap<>();
-        return past.stream()
-                .filter(it ->
-                        herds.computeIfAbsent(
-                                it.herd(), herd -> context.may(Action.RUN_READ, herd)))
-                .toList();
     }
 }

@@ -16,22 +16,17 @@ import io.runink.api.run.Runs;
 import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.ProgressListener;
-import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.Workspace;
-import java.io.IOException;
-import java.nio.file.Files;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The state of one service call: its caller, and the platform with that caller's rights. */
 public record ServiceContext(Services services, Caller caller) {
-
-    /** Follows a directory in {@link #missingFiles} until a node has imported its older files. */
-    static final String NOT_IMPORTED = "/(node ";
 
     public KernelInfo kernel() {
         return services.kernel();
@@ -69,36 +64,8 @@ public record ServiceContext(Services services, Caller caller) {
         return services.replica();
     }
 
-    /**
-     * Brings this home up to date, and returns the files that it still lacks. In a cluster, this
-     * requires a leader.
-     *
-     * @param parts what the caller reads: a directory such as {@code lineage/}, or any other part
-     *     of a path, such as a run's ID
-     */
-    public List<String> missingFiles(String... parts) {
-        return replica().sync().stream()
-                .filter(path -> Stream.of(parts).anyMatch(path::contains))
-                .toList();
-    }
-
-    /** Brings this home up to date, and throws if there are {@link #missingFiles}. */
-    public void requireFiles(String... parts) {
-        int missing = missingFiles(parts).size();
-        if (missing > 0) {
-            // The paths are omitted: they can name runs and contracts that the caller may not see.
-            throw ServiceError.FILES_MISSING.exception(
-                    "this node lacks "
-                            + missing
-                            + " of the replicated files that the request needs",
-                    "try again, or use another node; see 'runi barn status'");
-        }
-    }
-
-    /** Deletes a file of the home, on every node if it is replicated. */
-    public void deleteFile(Path file) throws IOException {
-        Files.deleteIfExists(file);
-        replica().publish(List.of(file));
+    public HomeStore files() {
+        return new HomeStore(this);
     }
 
     public ServiceContext as(Principal other) {

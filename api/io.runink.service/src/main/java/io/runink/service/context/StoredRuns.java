@@ -1,13 +1,18 @@
 package io.runink.service.context;
 
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.Runs;
-import java.time.Instant;
+import io.runink.service.run.RunAggregate;
+import io.runink.service.run.RunCatalog;
+import io.runink.service.run.RunFilter;
+import io.runink.support.home.FileKind;
+
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,35 +21,55 @@ import java.util.stream.Stream;
  */
 public record StoredRuns(ServiceContext context) {
 
-    /** A run's ID begins with its date, by which the history is divided into files. */
-    private static final int DAY_CHARS = 8;
-
     /** Returns the run with exactly this ID. */
     public Optional<RunRecord> find(String id) {
         return context.need(Runs.class)
                 .find(id)
-                .or(() -> history().find(id).stream().findFirst())
-                .filter(it -> it.run().equals(id));
+                .filter(it -> it.run().equals(id))
+                .or(() -> catalog().recorded(Set.of(id)).findFirst());
     }
 
-    /** Returns the runs that started at or after a time, in no particular order. */
-    public Stream<RunRecord> since(Instant from) {
-        List<RunRecord> recent = context.need(Runs.class).list();
-        Set<String> ids = recent.stream().map(RunRecord::run).collect(Collectors.toSet());
-        // RunHistory.since omits the outputs, so the records are read again a day at a time.
-        Stream<RunRecord> older =
-                history().since(from).stream()
-                        .map(RunRecord::run)
-                        .filter(it -> !ids.contains(it))
-                        .map(it -> it.substring(0, Math.min(DAY_CHARS, it.length())))
-                        .distinct()
-                        .flatMap(day -> history().find(day).stream())
-                        .filter(it -> !ids.contains(it.run()));
-        return Stream.concat(recent.stream(), older).filter(it -> !it.started().isBefore(from));
+    /** Returns the runs that have exactly these IDs, in any order. */
+    public Stream<RunRecord> find(Collection<String> ids) {
+        Set<String> older = new HashSet<>(ids);
+        List<RunRecord> recent = recent().stream().filter(it -> older.remove(it.run())).toList();
+        return older.isEmpty()
+                ? recent.stream()
+                : Stream.concat(recent.stream(), catalog().recorded(older));
     }
 
-    private RunHistory history() {
-        context.requireFiles("history/");
-        return context.need(RunHistory.class);
+    /** Returns all runs, for several queries whose results must agree. */
+    public RunCatalog.Snapshot snapshot() {
+        // The Barn is read first, so that a run which leaves it meanwhile is in the history.
+        List<RunRecord> recent = recent();
+        return catalog().snapshot(recent);
+    }
+
+    /** Returns the selected runs, newest first. */
+    public Stream<RunRecord> select(RunFilter filter) {
+        return snapshot().select(filter);
+    }
+
+    /** Summarizes all runs. A damaged record is omitted with a warning. */
+    public <K, V> Map<K, V> summarize(RunAggregate<K, V> aggregate) {
+        RunCatalog.Summary<K, V> summary = summary(aggregate);
+        if (!summary.damage().isEmpty()) {
+            context.caller().listener().warn(summary.damage());
+        }
+        return summary.values();
+    }
+
+    <K, V> RunCatalog.Summary<K, V> summary(RunAggregate<K, V> aggregate) {
+        List<RunRecord> recent = recent();
+        return catalog().summarize(aggregate, recent);
+    }
+
+    private List<RunRecord> recent() {
+        return context.need(Runs.class).list();
+    }
+
+    RunCatalog catalog() {
+        context.files().require(FileKind.HISTORY);
+        return context.need(RunCatalog.class);
     }
 }

@@ -3,6 +3,7 @@ package io.runink.service.history;
 import io.runink.api.error.Problem;
 import io.runink.api.table.ReadGaps;
 import io.runink.service.history.RunGroup.Period;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,15 @@ public record IrregularReads(Map<String, Timeline> deferred, Timeline repeated) 
                 .forEach(it -> all.put(it, deferredBy(it).with(span)));
         boolean again = warnings.stream().anyMatch(it -> it.code().equals(FILE_READ_AGAIN));
         return new IrregularReads(Map.copyOf(all), again ? repeated.with(span) : repeated);
+    }
+
+    IrregularReads plus(IrregularReads other) {
+        if (other.equals(NONE)) {
+            return this;
+        }
+        Map<String, Timeline> all = new HashMap<>(deferred);
+        other.deferred.forEach((source, spans) -> all.merge(source, spans, Timeline::plus));
+        return new IrregularReads(Map.copyOf(all), repeated.plus(other.repeated));
     }
 
     public Timeline deferredBy(String source) {

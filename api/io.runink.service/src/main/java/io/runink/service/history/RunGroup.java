@@ -8,6 +8,10 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.context.PastRuns;
+import io.runink.service.run.RunAggregate;
+
+import org.jspecify.annotations.Nullable;
+
 import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,8 +20,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The ended runs of one definition. Adding a run twice has no further effect, and the order does
@@ -51,6 +55,15 @@ public record RunGroup(
 
     /** Earlier than any run. */
     public static final Instant NEVER = Instant.EPOCH;
+
+    /** Groups runs by their definitions. Each group has at least one run. */
+    public static final RunAggregate<RunDefinition, RunGroup> ALL =
+            new RunAggregate<>(
+                    "groups-1",
+                    RunDefinition.class,
+                    RunGroup.class,
+                    RunGroup::entry,
+                    RunGroup::plus);
 
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -86,60 +99,105 @@ public record RunGroup(
 
     /** Adds a run that has ended. */
     public RunGroup with(RunRecord run) {
+        return of(definition, run).map(this::plus).orElse(this);
+    }
+
+    private static Optional<Map.Entry<RunDefinition, RunGroup>> entry(RunRecord run) {
+        return RunDefinition.of(run)
+                .filter(_ -> run.status().ended())
+                .flatMap(it -> of(it, run))
+                .map(it -> Map.entry(it.definition, it));
+    }
+
+    /** Returns the group of one run; empty if the run affects no dataset. */
+    private static Optional<RunGroup> of(RunDefinition definition, RunRecord run) {
         RunReport report = run.report();
         RunOrigin origin = run.origin();
         if (report == null || origin == null) {
-            return this;
+            return Optional.empty();
+        }
+        if (run.status() == RunStatus.COMPLETED) {
+            // Earlier versions recorded no purpose for an audit, which discards its outputs.
+            boolean audit =
+                    run.span() == null
+                            && origin.deployment().isEmpty()
+                            && origin.task() == null
+                            && PastRuns.outputs(run).isEmpty();
+            return audit
+                    ? Optional.empty()
+                    : Optional.of(
+                            ofCompleted(definition, EndedRun.of(run, report), report, origin));
+        }
+        // A task acts outside the commit, and a commit can be abandoned halfway.
+        boolean effects = origin.task() != null || !run.publications().isEmpty();
+        if (!effects && run.status() != RunStatus.FAILED) {
+            return Optional.empty();
         }
         EndedRun ended = EndedRun.of(run, report);
-        boolean bySchedule = scheduled || RunCause.of(origin).trigger() == RunCause.Kind.SCHEDULE;
-        if (run.status() != RunStatus.COMPLETED) {
-            // A task acts outside the commit, and a commit can be abandoned halfway.
-            boolean effects = origin.task() != null || !run.publications().isEmpty();
-            return effects || run.status() == RunStatus.FAILED
-                    ? new RunGroup(
-                            definition,
-                            completed,
-                            last(failed, ended),
-                            changed,
-                            effects ? later(partial, ended.until()) : partial,
-                            first,
-                            rereads,
-                            rewinds,
-                            failures.with(new Period(ended.from(), ended.until())),
-                            periods,
-                            irregular,
-                            bySchedule)
-                    : this;
-        }
-        // Earlier versions recorded no purpose for an audit, which discards its outputs.
-        if (run.span() == null
-                && origin.deployment().isEmpty()
-                && origin.task() == null
-                && PastRuns.outputs(run).isEmpty()) {
-            return this;
-        }
-        Map<String, Instant> sinks = new HashMap<>(changed);
+        return Optional.of(
+                new RunGroup(
+                        definition,
+                        null,
+                        ended,
+                        Map.of(),
+                        effects ? ended.until() : NEVER,
+                        NEVER,
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
+                        Timeline.EMPTY.with(new Period(ended.from(), ended.until())),
+                        Timeline.EMPTY,
+                        IrregularReads.NONE,
+                        bySchedule(origin)));
+    }
+
+    private static RunGroup ofCompleted(
+            RunDefinition definition, EndedRun ended, RunReport report, RunOrigin origin) {
+        Map<String, Instant> sinks = new HashMap<>();
         report.outputs().stream()
                 .filter(RunGroup::changesRows)
-                .forEach(it -> sinks.merge(it.name(), ended.until(), RunGroup::later));
+                .forEach(it -> sinks.put(it.name(), ended.until()));
         RowReplay replay = origin.replay();
         Period period =
                 new Period(replay == null ? ended.from() : created(replay.run()), ended.until());
+        Timeline span = Timeline.EMPTY.with(period);
         boolean restart = BookmarkMode.of(origin.again()).kind() == BookmarkMode.Kind.RESTART;
         return new RunGroup(
                 definition,
-                last(completed, ended),
-                failed,
+                ended,
+                null,
                 Map.copyOf(sinks),
-                partial,
-                completed == null || ended.from().isBefore(first) ? ended.from() : first,
-                restart ? rereads.with(period) : rereads,
-                goesBack(origin) ? rewinds.with(period) : rewinds,
-                failures,
-                periods.with(period),
-                irregular.with(period, ended.inputs().keySet(), report.warnings()),
-                bySchedule);
+                NEVER,
+                ended.from(),
+                restart ? span : Timeline.EMPTY,
+                goesBack(origin) ? span : Timeline.EMPTY,
+                Timeline.EMPTY,
+                span,
+                IrregularReads.NONE.with(period, ended.inputs().keySet(), report.warnings()),
+                bySchedule(origin));
+    }
+
+    private static boolean bySchedule(RunOrigin origin) {
+        return RunCause.of(origin).trigger() == RunCause.Kind.SCHEDULE;
+    }
+
+    private RunGroup plus(RunGroup other) {
+        Map<String, Instant> sinks = new HashMap<>(changed);
+        other.changed.forEach((sink, time) -> sinks.merge(sink, time, RunGroup::later));
+        boolean earlier =
+                other.completed != null && (completed == null || other.first.isBefore(first));
+        return new RunGroup(
+                definition,
+                last(completed, other.completed),
+                last(failed, other.failed),
+                Map.copyOf(sinks),
+                later(partial, other.partial),
+                earlier ? other.first : first,
+                rereads.plus(other.rereads),
+                rewinds.plus(other.rewinds),
+                failures.plus(other.failures),
+                periods.plus(other.periods),
+                irregular.plus(other.irregular),
+                scheduled || other.scheduled);
     }
 
     /** Returns whether a run reads rows behind its bookmarks. Reserved keys begin with a slash. */
@@ -148,14 +206,16 @@ public record RunGroup(
                 || origin.again().keySet().stream().anyMatch(it -> !it.startsWith("/"));
     }
 
-    private static boolean changesRows(RunReport.Output output) {
+    /** Returns whether a run changed the rows of an output. */
+    public static boolean changesRows(RunReport.Output output) {
         RunReport.Changes changes = output.changes();
         return changes == null
                 ? output.rows() > 0
                 : changes.inserted() + changes.updated() + changes.deleted() > 0;
     }
 
-    private static Instant created(String run) {
+    /** Returns the time in the ID of a run, or else {@link #NEVER}. */
+    public static Instant created(String run) {
         try {
             return Instant.from(ID.parse(run, new ParsePosition(0)));
         } catch (DateTimeException e) {
@@ -163,8 +223,10 @@ public record RunGroup(
         }
     }
 
-    private static EndedRun last(@Nullable EndedRun one, EndedRun other) {
-        return one != null && EndedRun.BY_END.compare(one, other) > 0 ? one : other;
+    private static @Nullable EndedRun last(@Nullable EndedRun one, @Nullable EndedRun other) {
+        return other == null || (one != null && EndedRun.BY_END.compare(one, other) > 0)
+                ? one
+                : other;
     }
 
     /** Returns the later of two times. */

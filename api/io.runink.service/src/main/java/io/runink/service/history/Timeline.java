@@ -1,6 +1,7 @@
 package io.runink.service.history;
 
 import io.runink.service.history.RunGroup.Period;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +56,22 @@ public record Timeline(List<long[]> chunks) {
         return new Timeline(Collections.unmodifiableList(all));
     }
 
+    /** Returns a timeline that also contains the periods of another. */
+    public Timeline plus(Timeline other) {
+        if (chunks.isEmpty() || other.chunks.isEmpty()) {
+            return chunks.isEmpty() ? other : this;
+        }
+        long[] last = chunks.getLast();
+        if (other.size() > 1
+                && ORDER.compare(
+                                period(last, last.length / 2 - 1),
+                                period(other.chunks.getFirst(), 0))
+                        < 0) {
+            return new Timeline(Stream.concat(chunks.stream(), other.chunks.stream()).toList());
+        }
+        return other.from(Instant.MIN).reduce(this, Timeline::with, Timeline::plus);
+    }
+
     /** Returns the periods that begin at or after a time, in order. */
     public Stream<Period> from(Instant time) {
         Period key = new Period(time, Instant.MIN);
@@ -78,7 +95,7 @@ public record Timeline(List<long[]> chunks) {
         return 2 * place < chunk.length && period(chunk, place).equals(period);
     }
 
-    int size() {
+    private int size() {
         return chunks.stream().mapToInt(it -> it.length / 2).sum();
     }
 

@@ -5,7 +5,6 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -14,6 +13,9 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.run.Runs;
 import io.runink.api.run.WaitReason;
 import io.runink.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Finishes every run immediately with the configured result. */
 public final class FakeRuns implements Runs {
@@ -110,21 +111,6 @@ public final class FakeRuns implements Runs {
                 report.dlq(),
                 report.millis(),
                 report.problems());
-    }
-
-    /** Returns the runs that exist only in the home's history. */
-    public RunHistory history() {
-        return new RunHistory() {
-            @Override
-            public List<RunRecord> since(Instant from) {
-                return past.stream().filter(run -> !run.started().isBefore(from)).toList();
-            }
-
-            @Override
-            public List<RunRecord> find(String id) {
-                return past.stream().filter(run -> run.run().startsWith(id)).toList();
-            }
-        };
     }
 
     @Override

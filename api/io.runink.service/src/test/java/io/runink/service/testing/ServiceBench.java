@@ -20,7 +20,6 @@ import io.runink.api.node.HomeSettings;
 import io.runink.api.plan.Planner;
 import io.runink.api.plugin.PluginAdmin;
 import io.runink.api.plugin.Plugins;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.Runs;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.ScenarioStyle;
@@ -29,7 +28,9 @@ import io.runink.api.synth.Synthesizer;
 import io.runink.service.Caller;
 import io.runink.service.Workspace;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.run.RunCatalog;
 import io.runink.spi.isolation.Launcher;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ public class ServiceBench {
         services.add(HomeReplica.class, this, () -> replica);
         services.add(DagCompiler.class, compiler, () -> compiler);
         services.add(Runs.class, runs, () -> runs);
-        services.add(RunHistory.class, runs, () -> runs.history());
+        services.add(RunCatalog.class, runs, () -> new FakeCatalog(runs.past));
         services.add(Retention.class, this, () -> () -> kept);
         services.add(HomeSettings.class, plugins, () -> new FakeSettings(plugins));
         services.add(Plugins.class, plugins, () -> plugins);

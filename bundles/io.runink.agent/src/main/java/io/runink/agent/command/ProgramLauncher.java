@@ -5,6 +5,8 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
 import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +73,7 @@ public final class ProgramLauncher {
                             request.resources.withScratch(0),
                             binds,
                             command,
-                            Files.createDirectories(kernel.home().resolve("logs"))
+                            Files.createDirectories(FileKind.LOGS.in(kernel.home()))
                                     .resolve("slices.log"),
                             foreign(request, environment),
                             directories.create("scratch"));

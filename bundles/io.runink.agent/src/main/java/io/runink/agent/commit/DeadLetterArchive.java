@@ -5,6 +5,12 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.posix.Ownership;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -16,9 +22,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores each run's dead-letter queue in the home, because the next run replaces the file that the
@@ -31,7 +34,7 @@ public final class DeadLetterArchive {
     private final Path folder;
 
     public DeadLetterArchive(Path home) {
-        this.folder = home.resolve("quarantine");
+        this.folder = FileKind.QUARANTINE.in(home);
     }
 
     /**

@@ -10,6 +10,12 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.slice.SinkTask;
 import io.runink.json.Json;
 import io.runink.support.AtomicFiles;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -18,9 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The undo log for sinks in external systems, with one file per attempt. An attempt is recorded
@@ -42,7 +45,7 @@ public final class UndoLog {
     private final RunReplica replica;
 
     public UndoLog(Path home, RunReplica replica) {
-        this.folder = home.resolve("undo");
+        this.folder = FileKind.UNDO.in(home);
         this.replicated = folder.resolve("attempts");
         this.rows = StagedRows.of(home);
         this.replica = replica;

@@ -1,5 +1,7 @@
 package io.runink.agent.depot;
 
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,15 +23,15 @@ record FileChunkRequest(Kind kind, String name, long offset) {
     /** The kinds of files that nodes exchange. */
     enum Kind {
         /** A compiled DAG, by the hex SHA-256 of its jar. */
-        DAG("dags", ".jar"),
+        DAG(FileKind.DAGS.directory(), ".jar"),
         /** A file that a command needs, by its hex SHA-256. */
-        FILE("dags", ".file"),
+        FILE(FileKind.DAGS.directory(), ".file"),
         /** The rejected rows of a run. */
-        REJECTED("quarantine", ".jsonl"),
+        REJECTED(FileKind.QUARANTINE.directory(), ".jsonl"),
         /** The provenance of a run's output rows. */
-        ORIGINS("rows", ".rows"),
+        ORIGINS(FileKind.ROWS.directory(), ".rows"),
         /** The lineage of a run. */
-        LINEAGE("lineage", ".jsonl"),
+        LINEAGE(FileKind.LINEAGE.directory(), ".jsonl"),
         /** The log entries of a run. */
         LOG("", ""),
         /** A plugin build, identified by its hex SHA-256, a hyphen and its name. */

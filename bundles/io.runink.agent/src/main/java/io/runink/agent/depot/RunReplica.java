@@ -8,7 +8,12 @@ import io.runink.api.node.HomeReplica;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the files of this node's runs to the cluster in two batches: rejected rows and the row
@@ -245,7 +248,7 @@ public final class RunReplica {
         return List.of(
                 FileChunkRequest.Kind.REJECTED.in(home, run),
                 FileChunkRequest.Kind.ORIGINS.in(home, run),
-                home.resolve("quarantine").resolve(run + KeyTracking.EXTENSION));
+                FileKind.QUARANTINE.in(home).resolve(run + KeyTracking.EXTENSION));
     }
 
     private Path lineage(Assignment attempt) {

@@ -6,6 +6,8 @@ import io.runink.api.error.RuninkException;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
 import io.runink.spi.isolation.LaunchSpec;
+import io.runink.support.home.DagFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +98,7 @@ final class CommandFiles {
             throw refusal(name, "is a herd's secret, which must be listed in 'secrets'");
         }
         String sha256 = compiled.getOrDefault(name, "");
-        Path copy = home.resolve("dags").resolve(sha256 + ".file");
+        Path copy = new DagFiles(home).commandFile(sha256);
         if (Files.exists(copy) && !same(file, copy)) {
             return new LaunchSpec.Copy(
                     Posix.open(copy, OpenMode.READ_NO_LINK), relative.toString());

@@ -6,13 +6,16 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.secret.Sealer;
 import io.runink.api.slice.RepairedSources;
 import io.runink.json.Json;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The repairs that replays apply to rejected rows. They are stored in the home by digest, and
@@ -25,7 +28,7 @@ public record SealedRepairs(Path folder, Supplier<@Nullable Sealer> sealer) {
 
     /** Returns the repairs stored in a home. */
     public static SealedRepairs of(Path home, Supplier<@Nullable Sealer> sealer) {
-        return new SealedRepairs(home.resolve("quarantine"), sealer);
+        return new SealedRepairs(FileKind.QUARANTINE.in(home), sealer);
     }
 
     /**

@@ -2,6 +2,8 @@ package io.runink.agent.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -30,7 +32,7 @@ record Segment(Path directory, String node, String key, long first) {
             Pattern.compile("([0-9a-f]{8})\\.([0-9]{1,18})\\.?([a-z0-9-]*)\\.log");
 
     static Path directory(Path home, String run) {
-        return home.resolve("logs").resolve("runs").resolve(run);
+        return FileKind.LOGS.in(home).resolve("runs").resolve(run);
     }
 
     static String key(String step) {

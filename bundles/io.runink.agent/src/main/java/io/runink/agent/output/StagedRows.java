@@ -4,6 +4,11 @@ import io.runink.agent.error.AgentError;
 import io.runink.api.error.RuninkException;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
+import io.runink.support.home.FileKind;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,8 +19,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rows that are staged in the home until their run commits, for external systems that cannot stage
@@ -31,7 +34,7 @@ public record StagedRows(Path folder) {
 
     /** Returns the staged rows of a home. */
     public static StagedRows of(Path home) {
-        return new StagedRows(home.resolve("staged"));
+        return new StagedRows(FileKind.STAGED.in(home));
     }
 
     private Path file(String run, int node) {

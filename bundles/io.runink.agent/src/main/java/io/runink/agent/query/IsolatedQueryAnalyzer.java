@@ -10,6 +10,14 @@ import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
 import io.runink.spi.isolation.SliceProcess;
 import io.runink.support.Sha256;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Analyzes each query in a new process, at the strongest isolation level of this machine. The
@@ -111,7 +114,7 @@ public final class IsolatedQueryAnalyzer implements QueryAnalyzer {
                                 new LaunchSpec.Bind(Path.of(System.getProperty("java.home")), JDK),
                                 new LaunchSpec.Bind(lib, LIB)),
                         COMMAND,
-                        Files.createDirectories(kernel.home().resolve("logs"))
+                        Files.createDirectories(FileKind.LOGS.in(kernel.home()))
                                 .resolve("slices.log"));
         try (SliceProcess process = launcher.launch(spec)) {
             CompletableFuture<Void> deadline =

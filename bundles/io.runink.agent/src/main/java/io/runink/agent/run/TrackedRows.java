@@ -8,14 +8,17 @@ import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.RunRecord;
 import io.runink.api.slice.Endpoint;
 import io.runink.json.Json;
+import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Connects the slices of a run with the {@link KeyTracking} service. */
 record TrackedRows(KeyTracking.@Nullable Search search) {
@@ -29,7 +32,7 @@ record TrackedRows(KeyTracking.@Nullable Search search) {
             Consumer<Problem> warnings) {
         // Other runs need not wait for the service to start.
         if (dag.nodes(Node.Source.class).allMatch(it -> dag.contract(it.contract()).key().isEmpty())
-                || Files.notExists(context.home().resolve("quarantine"))) {
+                || Files.notExists(FileKind.QUARANTINE.in(context.home()))) {
             return new TrackedRows(null);
         }
         Map<String, SlicePlan> local = new HashMap<>();

@@ -13,6 +13,10 @@ import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +32,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Starts slice processes, which have no data of any herd before their claim. */
 public final class SliceLauncher {
@@ -210,7 +213,7 @@ public final class SliceLauncher {
                             + "' cannot start: '"
                             + lib
                             + "' or '"
-                            + kernel.home().resolve("logs")
+                            + FileKind.LOGS.in(kernel.home())
                             + "' cannot be used",
                     "check the installation and the home's permissions");
         }
@@ -244,7 +247,7 @@ public final class SliceLauncher {
                         shape.pace(),
                         bound.contains(SliceJvm.CACHE),
                         bound.contains(SliceJvm.TEMPORARY));
-        Path log = Files.createDirectories(kernel.home().resolve("logs")).resolve("slices.log");
+        Path log = Files.createDirectories(FileKind.LOGS.in(kernel.home())).resolve("slices.log");
         return new LaunchSpec(
                 name, shape.isolation(), shape.resources(), binds, command, log, null, scratch);
     }

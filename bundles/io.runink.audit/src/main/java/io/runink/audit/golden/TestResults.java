@@ -6,6 +6,8 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests.GoldenHistory;
 import io.runink.service.golden.GoldenTests.GoldenOutcome;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ public final class TestResults {
 
     public TestResults(Path home) {
         // Stored next to the DAG, because it has the same retention.
-        this.folder = home.resolve("dags");
+        this.folder = FileKind.DAGS.in(home);
     }
 
     private Path file(String digest) {

@@ -8,6 +8,8 @@ import io.runink.compliance.cluster.ErasureResponder.Request;
 import io.runink.compliance.cluster.ErasureResponder.Response;
 import io.runink.json.Json;
 import io.runink.service.provenance.Erasure;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -98,7 +100,7 @@ public final class ClusterSearch {
     public ClusterSearch(NodeLink link, Path home, Gaps gaps) {
         this.link = link;
         this.local = new ErasureResponder(home);
-        this.folder = home.resolve("quarantine");
+        this.folder = FileKind.QUARANTINE.in(home);
         this.gaps = gaps;
     }
 

@@ -4,6 +4,12 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.node.NodeResponder;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.json.Json;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /**
  * Tells other nodes which rejected rows and files this node has, and applies their erasures to its
@@ -84,10 +87,10 @@ public final class ErasureResponder implements NodeResponder {
         Map<String, List<Long>> queues = new TreeMap<>();
         String oldest = "";
         if (request.list()) {
-            for (String run : runs(home.resolve("quarantine"))) {
+            for (String run : runs(FileKind.QUARANTINE.in(home))) {
                 queues.put(run, RowRedactor.scan(stored(run + ENDING), _ -> {}).orElse(List.of()));
             }
-            oldest = runs(home.resolve("lineage")).stream().findFirst().orElse("");
+            oldest = runs(FileKind.LINEAGE.in(home)).stream().findFirst().orElse("");
         }
         Map<String, String> files = new TreeMap<>();
         for (String name : request.files()) {
@@ -104,7 +107,7 @@ public final class ErasureResponder implements NodeResponder {
         if (!NAME.matcher(name).matches()) {
             throw new IOException("invalid file name");
         }
-        return home.resolve("quarantine").resolve(name);
+        return FileKind.QUARANTINE.in(home).resolve(name);
     }
 
     /** Returns the runs that have a file in a directory of the home, oldest first. */

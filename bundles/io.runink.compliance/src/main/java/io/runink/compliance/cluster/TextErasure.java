@@ -6,14 +6,17 @@ import io.runink.api.node.NodeResponder;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.json.Json;
+import io.runink.support.home.FileKind;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /**
  * Erases a person from the text that only this node has, such as its server log and the output of
@@ -26,7 +29,7 @@ public final class TextErasure implements NodeResponder {
     public static final String TOPIC = "erase-text";
 
     /** The directories of a home whose text may contain personal values. */
-    public static final List<String> HOME = List.of("logs", "lineage", "history");
+    public static final List<FileKind> HOME = FileKind.with(FileKind.Erasure.WORDS).toList();
 
     private final Path home;
     private final HomeReplica replica;
@@ -46,8 +49,8 @@ public final class TextErasure implements NodeResponder {
     public byte[] answer(byte[] question) throws IOException {
         OutputErasure.Request request = Json.read(question, OutputErasure.Request.class);
         int masked = OutputErasure.erase(home, replica, request);
-        for (String directory : HOME) {
-            for (Path file : PersonalValues.files(home.resolve(directory))) {
+        for (FileKind kind : HOME) {
+            for (Path file : PersonalValues.files(kind.in(home))) {
                 try {
                     masked +=
                             Files.isSymbolicLink(file)

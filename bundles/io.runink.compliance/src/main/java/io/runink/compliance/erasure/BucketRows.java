@@ -19,10 +19,9 @@ import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.quarantine.QuarantineService;
-import io.runink.service.run.RunPurpose;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -134,10 +133,9 @@ record BucketRows(RejectedRows rows, String herd) {
         ServiceContext context = rows.context();
         Map<List<Object>, Optional<Dag>> versions = new HashMap<>();
         Map<Directories, RunRecord> found = new LinkedHashMap<>();
-        for (RunRecord run : new PastRuns(context).since(Instant.EPOCH)) {
+        for (RunRecord run : new PastRuns(context).latestOfEach()) {
             // A run that failed during its commit may have files, although its report has no queue.
             if (Bindings.of(run).connections().isEmpty()
-                    || RunPurpose.of(run) == RunPurpose.TRIAL
                     || !(herd.isEmpty() || run.herd().equals(herd))) {
                 continue;
             }

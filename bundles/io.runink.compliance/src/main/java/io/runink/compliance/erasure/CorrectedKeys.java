@@ -17,6 +17,8 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking;
 import io.runink.support.erasure.KeyForm;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,9 +73,8 @@ record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String>
             return List.of();
         }
         Path file =
-                context.kernel()
-                        .home()
-                        .resolve("quarantine")
+                FileKind.QUARANTINE
+                        .in(context.kernel().home())
                         .resolve(replay.repairs() + ".repairs");
         // An erasure or the retention period deletes corrections.
         if (Files.notExists(file)) {

@@ -28,6 +28,8 @@ import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.spi.connector.ColumnNames;
+import io.runink.support.home.FileKind;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +91,7 @@ public record ErasurePlanner(ServiceContext context) {
 
     /** Returns the stored erasure requests for the person. */
     private List<Erasure> erasures(SubjectKey key) {
-        context.requireFiles("erasures/");
+        context.files().require(FileKind.ERASURES);
         List<Erasure> all = context.need(ErasureLog.class).all();
         String subject = all.isEmpty() ? "" : digest(key);
         return all.stream().filter(it -> it.subject().equals(subject)).toList();

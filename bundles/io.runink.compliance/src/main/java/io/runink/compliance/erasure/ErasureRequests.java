@@ -24,6 +24,8 @@ import io.runink.service.compliance.ErasureService.RejectedErasure;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
+import io.runink.support.home.FileKind;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -164,7 +166,7 @@ public record ErasureRequests(ServiceContext context) {
 
     /** Lists the requests that the caller may read. */
     public ErasureList list(String herd) {
-        context.requireFiles("erasures/");
+        context.files().require(FileKind.ERASURES);
         List<Erasure> all = erasures().all();
         Suppressions suppressions = new Suppressions(context);
         return new ErasureList(
@@ -209,7 +211,7 @@ public record ErasureRequests(ServiceContext context) {
     }
 
     Erasure find(String id) {
-        context.requireFiles("erasures/");
+        context.files().require(FileKind.ERASURES);
         return erasures()
                 .find(id)
                 .filter(it -> context.may(Action.RUN_READ, it.herd()))

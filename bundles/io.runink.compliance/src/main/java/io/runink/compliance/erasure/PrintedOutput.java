@@ -16,15 +16,17 @@ import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.run.RunPurpose;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Covers what runs with personal data have printed. A search for values cannot prove that a person
@@ -46,19 +48,18 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
     /** Returns the assumption of a plan by location; empty if nothing was printed. */
     Map<String, String> assumption() {
         Set<String> herds = Set.copyOf(pipelines.herds());
-        boolean elsewhere =
-                !context.need(Barn.class).alone()
-                        && (!context.replica().active()
-                                || !context.missingFiles("logs/runs/").isEmpty());
+        boolean elsewhere = context.files().isPartial(FileKind.LOGS);
+        PastRuns runs = new PastRuns(context);
+        List<String> logged =
+                Stream.ofNullable(directory().toFile().list()).flatMap(Stream::of).toList();
         boolean printed =
-                new PastRuns(context)
-                        .since(Instant.EPOCH).stream()
-                                .filter(it ->
-                                        herds.contains(it.herd())
-                                                && RunPurpose.of(it) != RunPurpose.TRIAL)
-                                .filter(it -> elsewhere || !files(it).isEmpty())
-                                .map(it -> Optional.ofNullable(PipelineRun.storedDag(context, it)))
-                                .anyMatch(dag -> dag.isEmpty() || EarlierRuns.personal(dag.get()));
+                (elsewhere
+                                ? runs.latestOfEach().stream()
+                                : runs.find(logged).filter(it -> !files(it).isEmpty()))
+                        .filter(it ->
+                                herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL)
+                        .map(it -> Optional.ofNullable(PipelineRun.storedDag(context, it)))
+                        .anyMatch(dag -> dag.isEmpty() || EarlierRuns.personal(dag.get()));
         return printed
                 ? Map.of(
                         DatasetName.of(directory()).uri(),

@@ -7,7 +7,6 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.plan.RowReplay;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.compliance.cluster.ClusterSearch;
@@ -27,6 +26,13 @@ import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.run.RunCatalog;
+import io.runink.service.run.RunFilter;
+import io.runink.service.run.RunPurpose;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +51,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Searches dead-letter queues for a person, and removes the values and corrections of the matching
@@ -73,7 +78,7 @@ record RejectedRows(
     /** Erases the rows in the queues of a herd, and adds the buckets that fail to a list. */
     List<Erasure.Deleted> run(String herd, List<Erasure.Left> failed) throws IOException {
         List<Erasure.Deleted> deleted = new BucketRows(this, herd).erase(failed);
-        Path folder = context.kernel().home().resolve("quarantine");
+        Path folder = FileKind.QUARANTINE.in(context.kernel().home());
         PastRuns runs = new PastRuns(context);
         for (String id : ErasureResponder.runs(folder)) {
             Path file = folder.resolve(id + ENDING);
@@ -138,7 +143,7 @@ record RejectedRows(
     }
 
     private Path stored(String repairs) {
-        return context.kernel().home().resolve("quarantine").resolve(repairs + ".repairs");
+        return FileKind.QUARANTINE.in(context.kernel().home()).resolve(repairs + ".repairs");
     }
 
     /** Deletes the corrections that a node has imported after it had missed an erasure. */
@@ -162,9 +167,12 @@ record RejectedRows(
     /** Includes the history, because corrections outlast the Barn's record of their replay. */
     private static List<RunRecord> replays(ServiceContext context) {
         return new PastRuns(context)
-                .since(Instant.EPOCH).stream()
-                        .filter(it -> it.origin() != null && it.origin().replay() != null)
-                        .toList();
+                .select(
+                        RunFilter.ALL.where(it ->
+                                it.purpose() == RunPurpose.REPLAY
+                                        || it.purpose() == RunPurpose.TRIAL))
+                .filter(it -> it.origin() != null && it.origin().replay() != null)
+                .toList();
     }
 
     /** Includes replays of replays, because each one stores a copy of the earlier corrections. */
@@ -194,8 +202,8 @@ record RejectedRows(
             return records.computeIfAbsent(
                     id,
                     _ ->
-                            context.need(RunHistory.class).find(id).stream()
-                                    .filter(it -> it.run().equals(id))
+                            context.need(RunCatalog.class)
+                                    .recorded(Set.of(id))
                                     .findFirst()
                                     .orElse(null));
         }
@@ -256,7 +264,7 @@ record RejectedRows(
                     .filter(it -> !it.remote())
                     .forEach(it -> files.add(it.target()));
         }
-        ErasureResponder.runs(home.resolve("quarantine")).stream()
+        ErasureResponder.runs(FileKind.QUARANTINE.in(home)).stream()
                 .filter(runs::included)
                 .flatMap(it -> Stream.ofNullable(runs.find(it)))
                 .flatMap(it -> Stream.ofNullable(queue(it)))
@@ -274,7 +282,7 @@ record RejectedRows(
             SubjectLocations locations,
             Map<String, String> unsearched)
             throws IOException {
-        Path folder = context.kernel().home().resolve("quarantine");
+        Path folder = FileKind.QUARANTINE.in(context.kernel().home());
         Map<String, Path> queues = new TreeMap<>();
         for (PipelineRun by : searched) {
             Path written = queue(by.run());

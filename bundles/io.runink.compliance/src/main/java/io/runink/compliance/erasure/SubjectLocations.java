@@ -16,6 +16,8 @@ import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking.TrackedRow;
+import io.runink.support.home.FileKind;
+
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,7 +216,7 @@ final class SubjectLocations {
     /** Returns the location of a run's rejected rows. A later run replaces the declared queue. */
     private DatasetName queue(PipelineRun by, Node queue) {
         Path stored =
-                context.kernel().home().resolve("quarantine").resolve(by.run().run() + ".jsonl");
+                FileKind.QUARANTINE.in(context.kernel().home()).resolve(by.run().run() + ".jsonl");
         if (!isLast(by) && !queue.appends() && Files.isRegularFile(stored)) {
             return DatasetName.of(stored);
         }

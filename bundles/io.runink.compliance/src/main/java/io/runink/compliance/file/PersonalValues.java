@@ -5,6 +5,10 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -27,7 +31,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Personal values to search for in text. Only code in slices reads them; this process has their
@@ -103,10 +106,10 @@ public record PersonalValues(String salt, Map<String, String> columns) {
      * @param workspace directories of the workspace
      */
     public static List<Path> textFiles(
-            ServiceContext context, List<String> home, List<String> workspace) {
+            ServiceContext context, List<FileKind> home, List<String> workspace) {
         // The times are read once: logs change while the list is sorted.
         Map<Path, FileTime> files = new HashMap<>();
-        home.forEach(it -> walk(context.kernel().home().resolve(it), true, files));
+        home.forEach(it -> walk(it.in(context.kernel().home()), true, files));
         workspace.forEach(it -> walk(context.workspace().root().resolve(it), false, files));
         return files.entrySet().stream()
                 .sorted(Map.Entry.<Path, FileTime>comparingByValue().reversed())

@@ -5,7 +5,6 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.compliance.file.PersonalValues;
@@ -13,17 +12,18 @@ import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowScan;
-import io.runink.service.run.RunPurpose;
+import io.runink.service.run.RunFilter;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the personal columns that a source has lost. Earlier runs may have leaked their values, and
@@ -146,22 +146,16 @@ public record AbsentColumns(ServiceContext context) {
     private boolean neverRead(SourceFormat format, List<String> columns) {
         RunRecord latest = format.by().run();
         return new PastRuns(context)
-                .since(Instant.EPOCH).stream()
-                        .filter(it ->
-                                it.herd().equals(latest.herd())
-                                        && it.scenario().equals(latest.scenario()))
-                        .filter(it -> RunPurpose.of(it) != RunPurpose.TRIAL)
-                        .allMatch(it -> lacked(it.run(), format.source(), columns));
+                .select(
+                        RunFilter.ALL
+                                .ofPipeline(latest.herd(), latest.scenario())
+                                .withoutInternal())
+                .allMatch(it -> lacked(it, format.source(), columns));
     }
 
     /** Stored reports name the columns only in a warning. If its text differs, the gap remains. */
-    private boolean lacked(String run, Node.Source source, List<String> columns) {
-        return context
-                .runs()
-                .find(run)
-                .or(() -> context.need(RunHistory.class).find(run).stream().findFirst())
-                .map(RunRecord::report)
-                .stream()
+    private static boolean lacked(RunRecord run, Node.Source source, List<String> columns) {
+        return Stream.ofNullable(run.report())
                 .flatMap(it -> it.warnings().stream())
                 .filter(it -> it.code().equals(COLUMNS_DIFFER))
                 .map(it -> it.message().split(", which will be null", 2)[0].split(" lacks ", 2))

@@ -10,6 +10,8 @@ import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.run.RunFilter;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,25 +29,21 @@ final class PipelineVersions {
     private final List<PipelineRun> last;
     private final List<DataFlow> known;
 
-    /** For each run, the flows of its version that no later run has replaced. */
-    private final Map<String, List<DataFlow>> remaining = new HashMap<>();
+    /** For each version, the flows that no later run has replaced. */
+    private final Map<List<Object>, List<DataFlow>> remaining = new HashMap<>();
 
-    PipelineVersions(
-            ServiceContext context,
-            List<PipelineRun> last,
-            List<DataFlow> known,
-            List<RunRecord> completed) {
+    PipelineVersions(ServiceContext context, List<PipelineRun> last, List<DataFlow> known) {
         this.context = context;
         this.last = last;
         this.known = known;
         Map<String, List<DataFlow>> byRun =
                 known.stream().collect(Collectors.groupingBy(DataFlow::run));
-        Map<List<Object>, List<DataFlow>> byVersion = new HashMap<>();
-        for (RunRecord run : completed) {
-            List<DataFlow> flows =
-                    byVersion.computeIfAbsent(PastRuns.version(run), _ -> new ArrayList<>());
-            flows.addAll(byRun.getOrDefault(run.run(), List.of()));
-            remaining.put(run.run(), flows);
+        for (RunRecord run : new PastRuns(context).withoutDetails(byRun.keySet())) {
+            if (RunFilter.COMPLETED.withoutInternal().matches(run)) {
+                remaining
+                        .computeIfAbsent(PastRuns.version(run), _ -> new ArrayList<>())
+                        .addAll(byRun.getOrDefault(run.run(), List.of()));
+            }
         }
     }
 
@@ -57,7 +55,7 @@ final class PipelineVersions {
      */
     boolean add(RunRecord run, List<PipelineRun> earlier) {
         List<Object> version = PastRuns.version(run);
-        List<DataFlow> own = remaining.getOrDefault(run.run(), List.of());
+        List<DataFlow> own = remaining.getOrDefault(version, List.of());
         List<DatasetName> outputs = PastRuns.outputs(run).stream().filter(this::mayExist).toList();
         boolean traced =
                 own.stream().anyMatch(it -> it.run().equals(run.run()))

@@ -8,6 +8,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.LineageQueries;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -120,7 +121,7 @@ public record VisiblePipelines(
         list.sort(
                 Comparator.comparing((PipelineRun it) -> it.run().started())
                         .thenComparing(it -> it.run().run()));
-        PipelineVersions others = new PipelineVersions(context, list, known, completed);
+        PipelineVersions others = new PipelineVersions(context, list, known);
         List<PipelineRun> earlier = new ArrayList<>();
         for (RunRecord run : versions) {
             if (!others.add(run, earlier)) {

@@ -6,6 +6,8 @@ import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.LeakReport;
 import io.runink.service.compliance.LeakReport.LeakedValues;
 import io.runink.service.context.ServiceContext;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +32,8 @@ public record LeakScan(ServiceContext context) {
     private static final long BYTES_MAX = 256L << 20;
 
     /** Directories with text that should contain no values. */
-    private static final List<String> HOME = List.of("logs", "lineage", "history", "quarantine");
+    private static final List<FileKind> HOME =
+            FileKind.with(FileKind.Erasure.WORDS, FileKind.Erasure.ROWS).toList();
 
     private static final List<String> WORKSPACE = List.of("golden", "reports", "target");
 
@@ -44,7 +47,7 @@ public record LeakScan(ServiceContext context) {
                         unsearched.put(
                                 DatasetName.of(it).uri(),
                                 "it contains unmasked rows that a query spilled"));
-        context.requireFiles(HOME.stream().map(it -> it + "/").toArray(String[]::new));
+        context.files().require(HOME.toArray(FileKind[]::new));
         List<LeakedValues> leaks = new ArrayList<>();
         int searched =
                 search(

@@ -19,10 +19,10 @@ import io.runink.service.compliance.Coverage;
 import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowScan;
-import io.runink.service.run.RunPurpose;
+import io.runink.support.home.FileKind;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,10 +122,9 @@ final class SourceValues {
     /** Runs that did not complete have no outputs, but their logs may contain values. */
     private void addUnfinished(String herd) {
         Set<List<Object>> seen = new HashSet<>();
-        for (RunRecord run : new PastRuns(context).since(Instant.EPOCH)) {
+        for (RunRecord run : new PastRuns(context).latestOfEach()) {
             if (run.status() == RunStatus.COMPLETED
                     || run.status() == RunStatus.PENDING
-                    || RunPurpose.of(run) == RunPurpose.TRIAL
                     || !(herd.isEmpty() || run.herd().equals(herd))
                     || !seen.add(List.of(PastRuns.version(run), run.partition()))) {
                 continue;
@@ -134,7 +133,7 @@ final class SourceValues {
             if (dag != null) {
                 add(new PipelineRun(run, dag, List.of()), false);
             } else if (Files.exists(
-                    context.kernel().home().resolve("logs/runs").resolve(run.run()))) {
+                    FileKind.LOGS.in(context.kernel().home()).resolve("runs").resolve(run.run()))) {
                 unsearched.put("run " + run.run(), "it has a log, but its DAG is unavailable");
             }
         }

@@ -21,6 +21,10 @@ import io.runink.service.context.DatasetUris;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.Trace;
 import io.runink.service.run.RunSummary;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +37,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the datasets that pipelines currently use: those of each deployment and of the last
@@ -200,7 +203,8 @@ public final class PipelineDatasets {
         DatasetUse use = use(pipeline, run.dag(), null, run);
         try {
             String event =
-                    new EventFiles(context.kernel().home().resolve("lineage")).lastLine(run.run());
+                    new EventFiles(FileKind.LINEAGE.in(context.kernel().home()))
+                            .lastLine(run.run());
             for (DataFlow flow : RunIndex.planned(pipeline.herd, pipeline.name, event)) {
                 bindings.add(new Binding(pipeline.herd, flow.to(), true, null, use));
                 flow.from()

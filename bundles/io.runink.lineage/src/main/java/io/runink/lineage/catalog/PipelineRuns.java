@@ -6,14 +6,19 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.catalog.PipelineCatalog.PipelineRunCounts;
 import io.runink.service.context.PastRuns;
+import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunPurpose;
 import io.runink.service.run.RunSummary;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of one pipeline, summarized in constant space.
@@ -33,6 +38,15 @@ record PipelineRuns(
 
     static final PipelineRuns NONE =
             new PipelineRuns(new PipelineRunCounts(0, 0, 0, 0), List.of(), null, null, List.of());
+
+    /** Summarizes all runs except internal ones, by {@link #key}. */
+    static final RunAggregate<String, PipelineRuns> ALL =
+            new RunAggregate<>(
+                    "pipelines-1",
+                    String.class,
+                    PipelineRuns.class,
+                    PipelineRuns::entry,
+                    PipelineRuns::plus);
 
     /** The console compares up to 24 runs side by side. */
     static final int RECENT_MAX = 25;
@@ -74,9 +88,13 @@ record PipelineRuns(
         return herd + "/" + scenario;
     }
 
-    /** Adds a run. Runs may be added in any order. */
-    PipelineRuns with(RunRecord record) {
-        RunSummary run = RunSummary.of(record);
+    private static Optional<Map.Entry<String, PipelineRuns>> entry(RunRecord run) {
+        return RunPurpose.of(run) == RunPurpose.TRIAL
+                ? Optional.empty()
+                : Optional.of(Map.entry(key(run.herd(), run.scenario()), of(run)));
+    }
+
+    private static PipelineRuns of(RunRecord record) {
         RunStatus status = record.status();
         boolean regular = RunPurpose.of(record) != RunPurpose.REPLAY;
         RunOrigin origin = record.origin();
@@ -84,45 +102,43 @@ record PipelineRuns(
         boolean task = origin != null && origin.task() != null;
         boolean writes =
                 status == RunStatus.COMPLETED && (task || !PastRuns.outputs(record).isEmpty());
-        boolean publishes = regular && writes && newer(run, published);
-        Execution execution = new Execution(run, record.origin());
+        Execution execution = new Execution(RunSummary.of(record), origin);
         return new PipelineRuns(
                 new PipelineRunCounts(
-                        counts.active() + (status.ended() ? 0 : 1),
-                        counts.completed() + (status == RunStatus.COMPLETED ? 1 : 0),
-                        counts.failed() + (status == RunStatus.FAILED ? 1 : 0),
-                        counts.cancelled() + (status == RunStatus.CANCELLED ? 1 : 0)),
-                Stream.concat(Stream.of(run), recent.stream())
+                        status.ended() ? 0 : 1,
+                        status == RunStatus.COMPLETED ? 1 : 0,
+                        status == RunStatus.FAILED ? 1 : 0,
+                        status == RunStatus.CANCELLED ? 1 : 0),
+                List.of(execution.run()),
+                regular ? execution : null,
+                regular && writes ? execution : null,
+                writes ? List.of(execution) : List.of());
+    }
+
+    private PipelineRuns plus(PipelineRuns other) {
+        Set<List<String>> seen = new HashSet<>();
+        return new PipelineRuns(
+                new PipelineRunCounts(
+                        counts.active() + other.counts.active(),
+                        counts.completed() + other.counts.completed(),
+                        counts.failed() + other.counts.failed(),
+                        counts.cancelled() + other.counts.cancelled()),
+                Stream.concat(other.recent.stream(), recent.stream())
                         .sorted(NEWEST_FIRST)
                         .limit(RECENT_MAX)
                         .toList(),
-                regular && newer(run, latest) ? execution : latest,
-                publishes ? execution : published,
-                writes ? withWriter(execution) : writers);
+                newer(latest, other.latest),
+                newer(published, other.published),
+                Stream.concat(other.writers.stream(), writers.stream())
+                        .sorted(Comparator.comparing(Execution::run, NEWEST_FIRST))
+                        .filter(it -> seen.add(it.destination()))
+                        .limit(WRITERS_MAX)
+                        .toList());
     }
 
-    private List<Execution> withWriter(Execution execution) {
-        Set<List<String>> seen = new HashSet<>();
-        return Stream.concat(Stream.of(execution), writers.stream())
-                .sorted(Comparator.comparing(Execution::run, NEWEST_FIRST))
-                .filter(it -> seen.add(it.destination()))
-                .limit(WRITERS_MAX)
-                .toList();
-    }
-
-    /**
-     * Returns whether a run from the Barn is already counted. The history is written just after a
-     * run finishes, so a finished run that is older than all recent ones is assumed to be in it.
-     */
-    boolean includes(RunRecord record) {
-        RunSummary run = RunSummary.of(record);
-        return recent.stream().anyMatch(it -> it.run().equals(run.run()))
-                || (record.status().ended()
-                        && recent.size() == RECENT_MAX
-                        && NEWEST_FIRST.compare(run, recent.getLast()) > 0);
-    }
-
-    private static boolean newer(RunSummary run, @Nullable Execution other) {
-        return other == null || NEWEST_FIRST.compare(run, other.run()) < 0;
+    private static @Nullable Execution newer(@Nullable Execution one, @Nullable Execution other) {
+        return other == null || (one != null && NEWEST_FIRST.compare(one.run(), other.run()) < 0)
+                ? one
+                : other;
     }
 }

@@ -4,11 +4,12 @@ import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.run.RunRecord;
 import io.runink.service.catalog.PipelineCatalog.Pipeline;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
-import io.runink.service.run.RunPurpose;
+import io.runink.service.context.StoredRuns;
+import io.runink.support.home.FileKind;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,24 +44,15 @@ public final class PipelineState {
      *
      * @param herd the herd, or empty for all herds
      */
-    public static List<PipelineState> visible(
-            ServiceContext context, HistoryIndex index, String herd) {
-        context.requireFiles("history/", "dags/", "lineage/");
+    public static List<PipelineState> visible(ServiceContext context, String herd) {
+        context.files().require(FileKind.DAGS, FileKind.LINEAGE);
         DagStore store = new DagStore(context.kernel().home());
         Map<String, PipelineState> all = new TreeMap<>();
         Function<String, PipelineState> state =
                 key -> all.computeIfAbsent(key, _ -> new PipelineState(key, store));
-        // Read the history first, so that a run finishing in between is not also counted as active.
-        Map<String, PipelineRuns> history = index.pipelines();
-        history.forEach((key, runs) -> state.apply(key).runs = runs);
-        for (RunRecord run : context.runs().list()) {
-            String key = PipelineRuns.key(run.herd(), run.scenario());
-            if (RunPurpose.of(run) != RunPurpose.TRIAL
-                    && !history.getOrDefault(key, PipelineRuns.NONE).includes(run)) {
-                PipelineState pipeline = state.apply(key);
-                pipeline.runs = pipeline.runs.with(run);
-            }
-        }
+        new StoredRuns(context)
+                .summarize(PipelineRuns.ALL)
+                .forEach((key, runs) -> state.apply(key).runs = runs);
         // The image has only the DAGs of herds whose contracts the caller may read.
         BarnImage image = context.barn().image();
         for (Deployed deployed : image.automation().deployments().values()) {

@@ -2,6 +2,7 @@ package io.runink.lineage.file;
 
 import io.runink.api.error.RuninkException;
 import io.runink.json.Json;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,8 +19,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -67,20 +70,35 @@ public final class EventFiles {
         return folder.resolve(run + ENDING);
     }
 
+    /** Returns the run that a file name belongs to, if any. */
+    public static Optional<String> run(String file) {
+        return Optional.of(file)
+                .filter(it -> it.endsWith(ENDING))
+                .map(EventFiles::id)
+                .filter(it -> ofRun(it) && RUN.matcher(it).matches());
+    }
+
+    private static String id(String file) {
+        return file.substring(0, file.length() - ENDING.length());
+    }
+
     /** Returns the IDs of all runs and pipelines that have a file. */
     public Set<String> runs() {
         Set<String> runs = new HashSet<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + ENDING)) {
-            for (Path file : files) {
-                String name = String.valueOf(file.getFileName());
-                runs.add(name.substring(0, name.length() - ENDING.length()));
-            }
+        names(it -> runs.add(id(it)));
+        return runs;
+    }
+
+    /** Passes on the names of all event files. */
+    public void names(Consumer<String> each) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(folder, it -> it.toString().endsWith(ENDING))) {
+            files.forEach(it -> each.accept(String.valueOf(it.getFileName())));
         } catch (NoSuchFileException e) {
             // No run has started yet.
         } catch (DirectoryIteratorException | IOException e) {
             throw notRead(folder, e);
         }
-        return runs;
     }
 
     /** Returns the last complete line, or an empty string. Reads only the end of the file. */

@@ -1,178 +1,221 @@
 package io.runink.lineage.index;
 
 import io.runink.api.lineage.DatasetName;
-import io.runink.json.Json;
-import io.runink.support.AtomicFiles;
-import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * The indexed runs, held in memory and cached in a JSON Lines file that can be deleted safely.
- * Lineage that several runs share is stored once.
+ * The finished runs that have lineage, in about 40 bytes each. What several runs have in common is
+ * stored once. Not thread-safe.
  */
 final class IndexedRuns {
 
-    /** Number of lines for deleted runs after which the file is rewritten. */
-    private static final int STALE_MAX = 1000;
+    private static final int DAY_CHARS = 8;
 
-    private static final byte[] OF_WORK = "{\"outputs\"".getBytes(StandardCharsets.US_ASCII);
+    /** What a run published. */
+    record Work(
+            String herd, String pipeline, List<DatasetName> datasets, LineageTemplate template) {
+        static Work of(FinalEvent end) {
+            List<FinalEvent.Made> made = end.made();
+            List<DatasetName> datasets = LineageTemplate.datasets(made);
+            return new Work(
+                    end.job().namespace(),
+                    end.job().name(),
+                    datasets,
+                    LineageTemplate.of(made, datasets));
+        }
+    }
+
+    record Run(String id, Instant at, Work work) {}
 
     /**
-     * A finished run.
+     * The runs of a day, ordered by ID.
      *
-     * @param work the index of its lineage in the shared list, or -1 if it published nothing
+     * @param ids the IDs, each padded with spaces to the same length
+     * @param times in nanoseconds since the epoch
+     * @param works indexes into the list of works
      */
-    record Run(
-            String run,
-            String herd,
-            String pipeline,
-            Instant at,
-            List<DatasetName> datasets,
-            int work) {}
-
-    private final Path file;
-    private final Map<String, Run> runs = new HashMap<>();
-    private final List<LineageTemplate> works = new ArrayList<>();
-    private final Map<LineageTemplate, Integer> places = new HashMap<>();
-    private final Map<DatasetName, DatasetName> names = new HashMap<>();
-    private final ByteArrayOutputStream unwritten = new ByteArrayOutputStream();
-    private int stale;
-
-    private IndexedRuns(Path file) {
-        this.file = file;
-    }
-
-    /** Reads the file. An invalid file is treated as missing. */
-    static IndexedRuns read(Path file) {
-        IndexedRuns all = new IndexedRuns(file);
-        try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                all.take(line.getBytes(StandardCharsets.UTF_8));
-            }
-            return all;
-        } catch (NoSuchFileException e) {
-            return all;
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            IndexedRuns none = new IndexedRuns(file);
-            none.stale = STALE_MAX;
-            return none;
+    record Day(String ids, long[] times, int[] works) {
+        String id(int i) {
+            int width = ids.length() / times.length;
+            return ids.substring(i * width, (i + 1) * width).stripTrailing();
         }
     }
 
-    private void take(byte[] line) {
-        if (Arrays.equals(
-                line, 0, Math.min(line.length, OF_WORK.length), OF_WORK, 0, OF_WORK.length)) {
-            LineageTemplate work = Json.read(line, LineageTemplate.class);
-            places.put(work, works.size());
-            works.add(work);
-        } else {
-            Run run = Json.read(line, Run.class);
-            if (run.work() >= works.size()) {
-                throw new IllegalArgumentException("a run is missing its work entry");
-            }
-            put(run);
+    record StoredWork(String herd, String pipeline, List<DatasetName> datasets, int template) {}
+
+    /** The content of the index file. */
+    record Stored(
+            List<LineageTemplate> templates, List<StoredWork> works, SortedMap<String, Day> days) {}
+
+    private final SortedMap<String, Day> days = new TreeMap<>();
+    private final List<Work> works = new ArrayList<>();
+    private final Map<Work, Integer> places = new HashMap<>();
+    private final Map<LineageTemplate, LineageTemplate> templates = new HashMap<>();
+
+    static IndexedRuns of(Stored stored) {
+        IndexedRuns runs = new IndexedRuns();
+        stored.works()
+                .forEach(it ->
+                        runs.place(
+                                new Work(
+                                        it.herd(),
+                                        it.pipeline(),
+                                        it.datasets(),
+                                        stored.templates().get(it.template()))));
+        runs.days.putAll(stored.days());
+        return runs;
+    }
+
+    /** Returns the content without the works that no run has any longer. */
+    Stored stored() {
+        Map<LineageTemplate, Integer> used = new LinkedHashMap<>();
+        List<StoredWork> kept = new ArrayList<>();
+        Map<Integer, Integer> moved = new HashMap<>();
+        Function<Integer, Integer> keep =
+                place -> {
+                    Work work = works.get(place);
+                    kept.add(
+                            new StoredWork(
+                                    work.herd(),
+                                    work.pipeline(),
+                                    work.datasets(),
+                                    used.computeIfAbsent(work.template(), _ -> used.size())));
+                    return kept.size() - 1;
+                };
+        SortedMap<String, Day> all = new TreeMap<>(days);
+        all.replaceAll((_, day) ->
+                new Day(
+                        day.ids(),
+                        day.times(),
+                        IntStream.of(day.works())
+                                .map(it -> moved.computeIfAbsent(it, keep))
+                                .toArray()));
+        return new Stored(List.copyOf(used.keySet()), kept, all);
+    }
+
+    /** Returns the day with which an ID begins. */
+    static String day(String id) {
+        return id.substring(0, Math.min(DAY_CHARS, id.length()));
+    }
+
+    Set<String> days() {
+        return Set.copyOf(days.keySet());
+    }
+
+    int size() {
+        return days.values().stream().mapToInt(it -> it.times().length).sum();
+    }
+
+    /** Returns a modifiable copy of the runs of a day, by ID. */
+    Map<String, Run> get(String name) {
+        Map<String, Run> runs = new HashMap<>();
+        Day day = days.get(name);
+        for (int i = 0; day != null && i < day.times().length; i++) {
+            Run run = run(day, i);
+            runs.put(run.id(), run);
         }
+        return runs;
     }
 
-    private void put(Run run) {
-        List<DatasetName> datasets =
-                run.datasets().stream().map(it -> names.computeIfAbsent(it, same -> same)).toList();
-        runs.put(
-                run.run(),
-                new Run(
-                        run.run(),
-                        run.herd().intern(),
-                        run.pipeline().intern(),
-                        run.at(),
-                        datasets,
-                        run.work()));
+    /** Replaces the runs of a day. */
+    void put(String name, Collection<Run> unordered) {
+        List<Run> runs = unordered.stream().sorted(Comparator.comparing(Run::id)).toList();
+        if (runs.isEmpty()) {
+            days.remove(name);
+            return;
+        }
+        int width = 1 + runs.stream().mapToInt(it -> it.id().length()).max().orElseThrow();
+        // Hashing a work is slow if it has many columns.
+        IdentityHashMap<Work, Integer> known = new IdentityHashMap<>();
+        days.put(
+                name,
+                new Day(
+                        runs.stream()
+                                .map(it -> it.id() + " ".repeat(width - it.id().length()))
+                                .collect(Collectors.joining()),
+                        runs.stream().mapToLong(it -> nanos(it.at())).toArray(),
+                        runs.stream()
+                                .mapToInt(it -> known.computeIfAbsent(it.work(), this::place))
+                                .toArray()));
     }
 
-    Collection<Run> all() {
-        return runs.values();
+    /** Returns the instance that all runs with an equal work share. */
+    Work shared(Work work) {
+        return works.get(place(work));
     }
 
-    @Nullable Run get(String run) {
-        return runs.get(run);
-    }
-
-    LineageTemplate work(Run run) {
-        return works.get(run.work());
-    }
-
-    /** Adds a finished run. */
-    void add(String id, FinalEvent end) {
-        List<FinalEvent.Made> made = end.made();
-        List<DatasetName> datasets = LineageTemplate.datasets(made);
-        int place = made.isEmpty() ? -1 : place(LineageTemplate.of(made, datasets));
-        Run run =
-                new Run(
-                        id,
-                        end.job().namespace(),
-                        end.job().name(),
-                        end.eventTime(),
-                        datasets,
-                        place);
-        put(run);
-        write(run);
-    }
-
-    private int place(LineageTemplate work) {
+    private int place(Work work) {
+        Work lean =
+                new Work(
+                        work.herd().intern(),
+                        work.pipeline().intern(),
+                        work.datasets(),
+                        templates.computeIfAbsent(work.template(), it -> it));
         return places.computeIfAbsent(
-                work,
-                added -> {
-                    works.add(added);
-                    write(added);
+                lean,
+                it -> {
+                    works.add(it);
                     return works.size() - 1;
                 });
     }
 
-    private void write(Object line) {
-        unwritten.writeBytes(Json.bytes(line));
-        unwritten.write('\n');
-    }
-
-    /** Removes the runs whose lineage has been deleted from the home. */
-    void keep(Collection<String> ids) {
-        int before = runs.size();
-        runs.keySet().retainAll(ids);
-        stale += before - runs.size();
-    }
-
-    /** Writes pending changes to the file. */
-    void save() throws IOException {
-        if (stale >= STALE_MAX) {
-            unwritten.reset();
-            works.forEach(this::write);
-            runs.values().forEach(this::write);
-        }
-        if (unwritten.size() > 0) {
-            Files.createDirectories(file.resolveSibling(""));
-            if (stale >= STALE_MAX) {
-                AtomicFiles.writeUnsynced(file, unwritten.toByteArray());
-                stale = 0;
-            } else {
-                Files.write(
-                        file,
-                        unwritten.toByteArray(),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
+    /**
+     * Returns the first and the last run of each work up to a time. The last one supersedes the
+     * others, and the first one keeps the order of datasets stable.
+     */
+    List<Run> firstAndLast(Instant until) {
+        List<Day> all = List.copyOf(days.values());
+        long limit = nanos(until);
+        long[] latest = new long[works.size()];
+        Arrays.fill(latest, Long.MIN_VALUE);
+        int[] lastDay = new int[works.size()];
+        int[] lastIndex = new int[works.size()];
+        List<Run> runs = new ArrayList<>();
+        for (int d = 0; d < all.size(); d++) {
+            Day day = all.get(d);
+            for (int i = 0; i < day.times().length; i++) {
+                int work = day.works()[i];
+                if (day.times()[i] <= limit && day.times()[i] >= latest[work]) {
+                    if (latest[work] == Long.MIN_VALUE) {
+                        runs.add(run(day, i));
+                    }
+                    latest[work] = day.times()[i];
+                    lastDay[work] = d;
+                    lastIndex[work] = i;
+                }
             }
-            unwritten.reset();
         }
+        IntStream.range(0, latest.length)
+                .filter(it -> latest[it] != Long.MIN_VALUE)
+                .forEach(it -> runs.add(run(all.get(lastDay[it]), lastIndex[it])));
+        return runs;
+    }
+
+    private Run run(Day day, int i) {
+        return new Run(
+                day.id(i), Instant.EPOCH.plusNanos(day.times()[i]), works.get(day.works()[i]));
+    }
+
+    private static long nanos(Instant time) {
+        return TimeUnit.NANOSECONDS.convert(
+                Duration.ofSeconds(time.getEpochSecond(), time.getNano()));
     }
 }

@@ -8,6 +8,8 @@ import io.runink.spi.engine.Probe;
 import io.runink.spi.engine.RunnerCommand;
 import io.runink.spi.engine.RunnerProcess;
 import io.runink.spi.isolation.Capabilities;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ public final class EngineCheck {
     public EngineCheck(KernelInfo kernel, Engine engine) {
         this.kernel = kernel;
         this.engine = engine;
-        this.log = kernel.home().resolve("logs").resolve("engines.log");
+        this.log = FileKind.LOGS.in(kernel.home()).resolve("engines.log");
     }
 
     /** Runs the job, and kills it after a timeout. */

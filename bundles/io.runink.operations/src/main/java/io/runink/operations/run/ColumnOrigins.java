@@ -5,6 +5,10 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.ReceiptError;
 import io.runink.service.run.RunService.ColumnOrigin;
 import io.runink.service.run.RunService.OutputLineage;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,7 +24,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Traces the output columns of a run to its source columns. The run's OpenLineage events describe
@@ -71,7 +74,7 @@ public final class ColumnOrigins {
 
     /** Reads the lineage that the home stores for a run. */
     public static List<OutputLineage> of(Path home, String run) {
-        Path file = home.resolve("lineage").resolve(run + ".jsonl");
+        Path file = FileKind.LINEAGE.in(home).resolve(run + ".jsonl");
         try (Stream<String> lines = Files.lines(file, StandardCharsets.UTF_8)) {
             List<Event> events =
                     lines.filter(it -> it.contains("\"eventType\":\"START\""))

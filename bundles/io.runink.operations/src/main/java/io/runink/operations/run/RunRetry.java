@@ -13,27 +13,34 @@ import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.context.StoredRuns;
 import io.runink.service.registry.DagRegistry;
+import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
 import io.runink.service.run.RunService.RetryCode;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the request that repeats a failed or canceled run. */
 public record RunRetry(ServiceContext context, RunRecord run) {
+
+    /** A repetition may have started on a node whose clock is behind. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     /**
      * Returns the request. The DAG was admitted for an earlier run or a deployment, so its masks
@@ -106,9 +113,13 @@ public record RunRetry(ServiceContext context, RunRecord run) {
     /** Rejects a run that was already repeated, because a sink that appends would get it twice. */
     public void rejectRepeated() {
         Optional<RunRecord> later =
-                Stream.concat(
-                                context.runs().list().stream(),
-                                context.need(RunHistory.class).since(run.started()).stream())
+                new StoredRuns(context)
+                        .select(
+                                RunFilter.ALL
+                                        .from(run.started().minus(CLOCK_SKEW))
+                                        .where(it ->
+                                                it.scenario().equals(run.scenario())
+                                                        || it.purpose() != RunPurpose.DATA))
                         .filter(this::repeats)
                         .findFirst();
         if (later.isPresent()) {
@@ -204,12 +215,11 @@ public record RunRetry(ServiceContext context, RunRecord run) {
                 .map(Deployment::dagDigest)
                 .findFirst()
                 .or(() ->
-                        context.runs().list().stream()
-                                .filter(it -> it.herd().equals(run.herd()))
-                                .filter(it -> it.scenario().equals(run.scenario()))
-                                .filter(it -> !retried(it))
-                                .map(RunRecord::dagDigest)
-                                .findFirst())
+                        new PastRuns(context)
+                                .latest(
+                                        RunFilter.ALL.ofPipeline(run.herd(), run.scenario()),
+                                        it -> !retried(it))
+                                .map(RunRecord::dagDigest))
                 .orElse(run.dagDigest());
     }
 

@@ -4,6 +4,8 @@ import io.runink.api.barn.SharedSettings;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.HomeSettings;
 import io.runink.service.ServiceError;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ record SharedFiles(Path home, HomeReplica replica) {
 
     /** Returns the file of a value, or the directory for a value that has none. */
     Path path(String key, String value) {
-        return home.resolve("shared").resolve(hasFile(key, value) ? value : "");
+        return FileKind.SHARED.in(home).resolve(hasFile(key, value) ? value : "");
     }
 
     /** Publishes the files that only the later settings need. They must be in this home. */

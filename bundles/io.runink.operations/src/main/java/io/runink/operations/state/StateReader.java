@@ -11,12 +11,14 @@ import io.runink.api.run.RunStatus;
 import io.runink.service.Caller;
 import io.runink.service.Services;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.context.StoredRuns;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.history.RunGroup;
-import io.runink.service.history.RunGroups;
 import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.support.home.FileKind;
+
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +32,11 @@ import java.util.stream.Collectors;
 /** Collects what the states of datasets depend on: the Barn, the history, DAGs and local files. */
 public final class StateReader {
     private final Services services;
-    private final RunGroups history;
+
     private final Footprints footprints = new Footprints();
 
     public StateReader(Services services) {
         this.services = services;
-        this.history = new RunGroups(services.kernel().home());
     }
 
     /** Evaluates all herds with the platform's rights, because one herd can feed another. */
@@ -47,11 +48,11 @@ public final class StateReader {
     public synchronized StateSnapshot read(Map<Acceptances, Instant> assumed) {
         ServiceContext context =
                 new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
-        context.requireFiles("history/", "dags/");
+        context.files().require(FileKind.DAGS);
         // Listing waits until the agent has ended the runs that a crash left open.
         var _ = context.runs().list();
         BarnImage image = context.need(Barn.class).image();
-        List<RunGroup> runs = history.of(image.runs().values());
+        List<RunGroup> runs = List.copyOf(new StoredRuns(context).summarize(RunGroup.ALL).values());
         Jobs jobs =
                 new Jobs(expected(context, image, runs), runs, it -> footprints.of(context, it));
         List<QuarantineService.OpenRows> rejected =

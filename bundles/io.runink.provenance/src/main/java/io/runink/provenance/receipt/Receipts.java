@@ -20,8 +20,12 @@ import io.runink.service.provenance.ReceiptService.Receipt;
 import io.runink.service.provenance.ReceiptService.ReceiptEnvelope;
 import io.runink.service.provenance.ReceiptService.ReceiptSignature;
 import io.runink.service.provenance.ReceiptService.VerifiedOutput;
+import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
 import io.runink.support.Sha256;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Issues receipts of runs, and verifies outputs against them. */
 public record Receipts(ServiceContext context) {
@@ -106,10 +109,11 @@ public record Receipts(ServiceContext context) {
     private boolean replayed(RunRecord run, String name, String sha256, boolean queue) {
         List<RunRecord> replays =
                 new StoredRuns(context)
-                        .since(run.started())
-                        .filter(it ->
-                                it.status() == RunStatus.COMPLETED && it.herd().equals(run.herd()))
-                        .filter(it -> RunPurpose.of(it) == RunPurpose.REPLAY)
+                        .select(
+                                RunFilter.COMPLETED
+                                        .from(run.started())
+                                        .where(it -> it.herd().equals(run.herd()))
+                                        .where(it -> it.purpose() == RunPurpose.REPLAY))
                         .sorted(Comparator.comparing(RunRecord::started))
                         .toList();
         Set<String> family = new HashSet<>(Set.of(run.run()));

@@ -15,6 +15,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
@@ -23,6 +24,10 @@ import io.runink.service.provenance.RowProvenance.RowLoss;
 import io.runink.service.provenance.RowProvenance.RowOutcome;
 import io.runink.service.provenance.RowVerdict;
 import io.runink.service.run.RunDetail;
+import io.runink.service.run.RunFilter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a row is missing. It searches the sources for the row, and then looks it up in the
@@ -91,13 +95,14 @@ public final class MissingRowSearch {
      * @param scenario null for any scenario in the caller's workspace
      */
     public static RunRecord latest(ServiceContext context, @Nullable String scenario) {
-        return context.runs().list().stream()
-                .filter(it -> searchable(it) && wrote(it.report()))
-                .filter(it ->
-                        scenario == null
-                                ? inWorkspace(context, it.origin())
-                                : it.scenario().equals(scenario))
-                .findFirst()
+        return new PastRuns(context)
+                .latest(
+                        RunFilter.COMPLETED.where(
+                                it -> scenario == null || it.scenario().equals(scenario)),
+                        it ->
+                                searchable(it)
+                                        && wrote(it.report())
+                                        && (scenario != null || inWorkspace(context, it.origin())))
                 .orElseThrow(() ->
                         WhyError.NO_RUN.exception(
                                 scenario == null

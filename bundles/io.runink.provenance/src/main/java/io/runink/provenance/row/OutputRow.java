@@ -5,10 +5,10 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
-import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.RowProvenance.RowExplanation;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                     .filter(it -> it.name().equals(written.name()))
                     .flatMap(it -> OutputFile.of(run, it).stream())
                     .forEach(this::requireUnchanged);
-            new PastRuns(context).bring(run);
+            context.files().fetch(run);
             return explainer.numbered(run, written.name(), written.uri(), row);
         }
         context.runs().list().stream()

@@ -1,7 +1,5 @@
 package io.runink.provenance.row;
 
-import io.runink.api.access.Action;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -9,18 +7,20 @@ import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.RowTracking.WrittenFile;
+import io.runink.service.run.RunFilter;
 import io.runink.support.Sha256;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The run that wrote a file.
@@ -52,7 +52,7 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
     static ProducingRun of(ServiceContext context, RowLocation row) {
         try {
             Path file = row.file().toRealPath();
-            List<ProducingRun> writers = wrote(context.runs().list(), file);
+            List<ProducingRun> writers = wrote(context.runs().list().stream(), file);
             if (writers.isEmpty()) {
                 writers = wrote(past(context, file), file);
             }
@@ -62,7 +62,7 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
                         "list the outputs of a run with 'runi runs show ID'");
             }
             ProducingRun writer = unchanged(writers, row);
-            new PastRuns(context).bring(writer.run());
+            context.files().fetch(writer.run());
             return writer;
         } catch (IOException e) {
             throw AtomicFile.unreadable(row.shown(), e);
@@ -70,8 +70,8 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
     }
 
     /** Returns the runs that wrote a file, in the given order. */
-    private static List<ProducingRun> wrote(List<RunRecord> runs, Path file) {
-        return runs.stream().flatMap(run -> wrote(run, file)).toList();
+    private static List<ProducingRun> wrote(Stream<RunRecord> runs, Path file) {
+        return runs.flatMap(run -> wrote(run, file)).toList();
     }
 
     private static Stream<ProducingRun> wrote(RunRecord run, Path file) {
@@ -102,17 +102,15 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
         }
     }
 
-    /** Returns the runs in the history from the days on which the file may have been written. */
-    private static List<RunRecord> past(ServiceContext context, Path file) throws IOException {
-        LocalDate last =
-                LocalDate.ofInstant(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
-        context.requireFiles("history/");
-        RunHistory history = context.need(RunHistory.class);
-        return IntStream.range(0, DAYS)
-                .mapToObj(it -> last.minusDays(it).format(DateTimeFormatter.BASIC_ISO_DATE))
-                .flatMap(day -> history.find(day).stream())
-                .filter(it -> context.may(Action.RUN_READ, it.herd()))
-                .toList();
+    /** Returns the runs from the days on which the file may have been written. */
+    private static Stream<RunRecord> past(ServiceContext context, Path file) throws IOException {
+        Instant end =
+                Files.getLastModifiedTime(file)
+                        .toInstant()
+                        .truncatedTo(ChronoUnit.DAYS)
+                        .plus(Duration.ofDays(1));
+        return new PastRuns(context)
+                .select(RunFilter.COMPLETED.from(end.minus(Duration.ofDays(DAYS))).through(end));
     }
 
     /** Returns the newest run with a matching digest: runs may finish in any order. */

@@ -12,6 +12,10 @@ import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.SourceRow;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks rows up in the row index and dead-letter queue of a run.
@@ -79,7 +82,7 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
 
     /** Prefers the copy in the home, because the next run replaces the scenario's file. */
     private @Nullable Path queue() {
-        Path stored = context.kernel().home().resolve("quarantine").resolve(run.run() + ".jsonl");
+        Path stored = FileKind.QUARANTINE.in(context.kernel().home()).resolve(run.run() + ".jsonl");
         if (Files.isRegularFile(stored)) {
             return stored;
         }

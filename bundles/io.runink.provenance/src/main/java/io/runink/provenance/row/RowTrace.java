@@ -17,6 +17,7 @@ import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.RowSearch;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -88,7 +89,7 @@ record RowTrace(
                                     : fate.rejected(rejected));
                 }
             }
-            context.deleteFile(index.file());
+            context.files().delete(index.file());
         }
     }
 

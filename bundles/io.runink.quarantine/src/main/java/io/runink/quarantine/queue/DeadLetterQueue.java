@@ -9,6 +9,10 @@ import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.WrittenRows;
 import io.runink.service.quarantine.DeadLetter;
+import io.runink.support.home.FileKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rejected rows of a run: the copy in the home, or else the file that the run wrote.
@@ -29,7 +32,7 @@ public record DeadLetterQueue(String run, Path file) {
 
     /** Returns the directory in which the home stores the queues of past runs. */
     public static Path folder(ServiceContext context) {
-        return context.kernel().home().resolve("quarantine");
+        return FileKind.QUARANTINE.in(context.kernel().home());
     }
 
     /** Returns the path of a run's queue in that directory. */

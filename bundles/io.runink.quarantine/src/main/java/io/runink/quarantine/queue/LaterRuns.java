@@ -15,9 +15,13 @@ import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
-import io.runink.service.history.RunGroups;
+import io.runink.service.history.RunGroup;
 import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService.RowState;
+import io.runink.service.run.RunCatalog;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Files;
 import java.util.BitSet;
 import java.util.Collections;
@@ -31,7 +35,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the run that supersedes rejected rows. That run has loaded each row, has found it removed,
@@ -53,12 +56,17 @@ public final class LaterRuns {
     }
 
     /** Considers the runs in the Barn, and the last run of each definition in the history. */
-    public LaterRuns(ServiceContext context, RunGroups index, QueueIndex queues) {
+    public LaterRuns(ServiceContext context, QueueIndex queues) {
         this.context = context;
         this.queues = queues;
         List<RunRecord> recent = context.need(Runs.class).list();
         Stream<Completed> last =
-                index.of(recent).stream()
+                context
+                        .need(RunCatalog.class)
+                        .summarize(RunGroup.ALL, recent)
+                        .values()
+                        .values()
+                        .stream()
                         .flatMap(group ->
                                 Stream.ofNullable(group.completed())
                                         .map(it -> new Completed(group.definition(), it)));

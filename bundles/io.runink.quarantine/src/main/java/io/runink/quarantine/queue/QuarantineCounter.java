@@ -18,7 +18,10 @@ import io.runink.service.quarantine.QuarantineService.RowGrouping;
 import io.runink.service.quarantine.QuarantineService.RowState;
 import io.runink.service.quarantine.QuarantineService.SummaryQuery;
 import io.runink.service.quarantine.QuarantineService.UnavailableQueue;
+import io.runink.service.run.RunFilter;
+import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -110,15 +113,11 @@ public final class QuarantineCounter {
                 .flatMap(it -> it.connections().values().stream())
                 .anyMatch(it -> it.scheme().equals("s3"))) {
             new PastRuns(context)
-                    .since(query.since().isEmpty() ? Instant.EPOCH : from).stream()
-                            .filter(it -> BucketQueues.directory(it).isPresent())
-                            .forEach(it -> all.putIfAbsent(it.run(), it));
+                    .select(RunFilter.COMPLETED.from(from).where(RunKind::rejectedRows))
+                    .filter(it -> BucketQueues.directory(it).isPresent())
+                    .forEach(it -> all.putIfAbsent(it.run(), it));
         }
-        for (String stored : stored()) {
-            if (!all.containsKey(stored)) {
-                new PastRuns(context).find(stored).ifPresent(it -> all.put(stored, it));
-            }
-        }
+        new PastRuns(context).find(stored()).forEach(it -> all.putIfAbsent(it.run(), it));
 
         return all.values().stream()
                 .filter(it -> it.status() == RunStatus.COMPLETED && queue(it).rows() > 0)

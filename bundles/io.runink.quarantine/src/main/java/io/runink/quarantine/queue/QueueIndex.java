@@ -2,7 +2,6 @@ package io.runink.quarantine.queue;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.run.BookmarkMode;
-import io.runink.api.run.RunHistory;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -12,9 +11,13 @@ import io.runink.service.context.StoredRuns;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunDefinition;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.run.RunCatalog;
+import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
+
+import org.jspecify.annotations.Nullable;
+
 import java.lang.ref.SoftReference;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,7 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes the quarantine directory for all herds, so that a run need not read the files and records
@@ -37,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueIndex {
     private static final String QUEUE = ".jsonl";
-
-    /** A run's ID begins with its date, by which the history is divided into files. */
-    private static final int DAY_CHARS = 8;
 
     private final Set<String> indexed = new HashSet<>();
     private final NavigableMap<String, Queue> queues = new TreeMap<>();
@@ -123,7 +122,7 @@ public final class QueueIndex {
         // The image is read first, because the files of a run are complete before it ends.
         Map<String, RunRecord> recent = context.need(Barn.class).image().runs();
         // A file that is indexed before the queues that it refers to would have no effect.
-        if (!context.missingFiles("quarantine/").isEmpty()) {
+        if (!context.files().isCurrent(FileKind.QUARANTINE)) {
             return this;
         }
         String[] listed =
@@ -131,7 +130,6 @@ public final class QueueIndex {
                         .toFile()
                         .list((_, name) ->
                                 !name.startsWith(".")
-                                        && name.length() > DAY_CHARS
                                         && (name.endsWith(QUEUE)
                                                 || name.endsWith(KeyTracking.EXTENSION)));
         Set<String> names = listed == null ? Set.of() : Set.copyOf(List.of(listed));
@@ -139,26 +137,18 @@ public final class QueueIndex {
         queues.keySet().removeIf(it -> !names.contains(it + QUEUE));
         // Queues come first, because the other files refer to them.
         for (String extension : List.of(QUEUE, KeyTracking.EXTENSION)) {
-            names.stream()
-                    .filter(it -> it.endsWith(extension) && !indexed.contains(it))
-                    .map(it -> it.replace(extension, ""))
-                    .collect(
-                            Collectors.groupingBy(
-                                    it -> it.substring(0, Math.min(it.length(), DAY_CHARS)),
-                                    Collectors.toSet()))
-                    .forEach((day, ids) -> {
-                        List<RunRecord> runs =
-                                new ArrayList<>(
-                                        ids.stream()
-                                                .flatMap(it -> Stream.ofNullable(recent.get(it)))
-                                                .toList());
-                        if (runs.size() < ids.size()) {
-                            runs.addAll(context.need(RunHistory.class).find(day));
-                        }
-                        runs.stream()
-                                .filter(it -> ids.contains(it.run()) && it.status().ended())
-                                .forEach(it -> add(context, it, extension));
-                    });
+            Map<Boolean, List<String>> ids =
+                    names.stream()
+                            .filter(it -> it.endsWith(extension) && !indexed.contains(it))
+                            .map(it -> it.replace(extension, ""))
+                            .collect(Collectors.partitioningBy(recent::containsKey));
+            Stream.concat(
+                            context.need(RunCatalog.class)
+                                    .recorded(ids.getOrDefault(false, List.of())),
+                            ids.getOrDefault(true, List.of()).stream()
+                                    .flatMap(it -> Stream.ofNullable(recent.get(it))))
+                    .filter(it -> it.status().ended())
+                    .forEach(it -> add(context, it, extension));
         }
         return this;
     }

@@ -16,6 +16,8 @@ import io.runink.service.context.DagStore;
 import io.runink.service.context.DatasetUris;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.history.RunDefinition;
+import io.runink.support.home.FileKind;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -78,7 +80,7 @@ final class EarlierRows {
         if (purpose.isPresent() && !origin.retried().isEmpty()) {
             return KeyedQueue.appliedBy(context, origin.retried(), sources(run), true);
         }
-        context.requireFiles("quarantine/");
+        context.files().require(FileKind.QUARANTINE);
         String scenario =
                 purpose.flatMap(_ -> DagStore.ifStored(context, run.dagDigest()))
                         .map(it -> it.labels().get(DagStore.DERIVED_FROM))

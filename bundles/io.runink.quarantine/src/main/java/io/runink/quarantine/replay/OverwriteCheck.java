@@ -20,6 +20,8 @@ import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.context.StoredRuns;
+import io.runink.service.run.RunFilter;
+
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -232,7 +234,7 @@ final class OverwriteCheck {
         Instant read = original(run).orElse(run).started();
         // Each run appends a file with its own name to a directory.
         boolean directory = flow.appends(sink.name()) && DatasetUri.folder(sink.uri());
-        return stored.since(read)
+        return stored.select(RunFilter.ALL.from(read))
                 .filter(it -> !it.run().equals(run.run()))
                 .filter(it -> !otherPart(sink, run, it))
                 .filter(it ->

@@ -6,19 +6,18 @@ import io.runink.api.secret.Sealer;
 import io.runink.api.slice.RepairedSources;
 import io.runink.api.slice.Repairs;
 import io.runink.json.Json;
-import io.runink.posix.Ownership;
 import io.runink.quarantine.queue.DeadLetterQueue;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.support.Sha256;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,15 +38,7 @@ final class RepairsFile {
                         .seal(RepairedSources.place(run), Json.bytes(repairs))
                         .getBytes(StandardCharsets.US_ASCII);
         String digest = Sha256.hex(sealed);
-        Path folder = DeadLetterQueue.folder(context);
-        try {
-            Ownership.createDirectories(folder);
-        } catch (IOException e) {
-            throw AtomicFile.unwritable(folder.toString(), e);
-        }
-        Path file = folder.resolve(digest + ".repairs");
-        AtomicFile.write(file, file.toString(), sealed);
-        context.replica().publish(List.of(file));
+        context.files().write(FileKind.QUARANTINE, digest + ".repairs", sealed);
         return digest;
     }
 
@@ -57,7 +48,7 @@ final class RepairsFile {
         if (replay == null) {
             return new RepairedSources(new TreeMap<>());
         }
-        context.requireFiles(replay.repairs() + ".repairs");
+        context.files().require(FileKind.QUARANTINE, replay.repairs() + ".repairs");
         Path file = file(context, replay);
         try {
             byte[] json =

@@ -6,6 +6,8 @@ import io.runink.json.ContractHash;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.service.file.AtomicFile;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,7 +35,7 @@ public final class ContractStore {
         this.replica = replica;
         // A digest is short and safe in a file name.
         this.prefix = Approvals.digest(herd) + "-";
-        this.folder = home.resolve("contracts");
+        this.folder = FileKind.CONTRACTS.in(home);
     }
 
     /** Stores a contract, unless its file exists. */

@@ -4,7 +4,8 @@ import io.runink.api.discover.ColumnProfile;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class AcceptedProfile {
     private record StoredProfile(List<ColumnProfile> columns) {}
 
     private final ServiceContext context;
+    private final String name;
     private final Path file;
 
     /**
@@ -30,16 +32,13 @@ public final class AcceptedProfile {
      */
     public AcceptedProfile(ServiceContext context, String herd, String id) {
         this.context = context;
-        this.file =
-                context.kernel()
-                        .home()
-                        .resolve("profiles")
-                        .resolve((herd.isEmpty() ? "" : herd + "-") + id + ".json");
+        this.name = (herd.isEmpty() ? "" : herd + "-") + id + ".json";
+        this.file = context.files().path(FileKind.PROFILES, name);
     }
 
     /** Returns the columns; empty if no profile was accepted. */
     List<ColumnProfile> columns() {
-        context.requireFiles("profiles/" + file.getFileName());
+        context.files().require(FileKind.PROFILES, name);
         return read();
     }
 
@@ -61,16 +60,11 @@ public final class AcceptedProfile {
     }
 
     private void change(Supplier<List<ColumnProfile>> columns) {
-        context.replica()
-                .change(
-                        List.of(file),
-                        () -> {
-                            AtomicFile.write(
-                                    file,
-                                    file.toString(),
-                                    Json.bytes(new StoredProfile(columns.get())));
-                            return file;
-                        });
+        context.files()
+                .replace(
+                        FileKind.PROFILES,
+                        name,
+                        () -> Json.bytes(new StoredProfile(columns.get())));
     }
 
     /**

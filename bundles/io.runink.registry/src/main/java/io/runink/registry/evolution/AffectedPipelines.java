@@ -12,6 +12,8 @@ import io.runink.api.evolution.Kept;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractDifferences.AffectedPipeline;
+import io.runink.support.home.FileKind;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ public final class AffectedPipelines {
     /** Returns the pipelines that a version breaks. */
     List<AffectedPipeline> of(Contract after) {
         BarnImage image = context.barn().image();
-        context.requireFiles("dags/");
+        context.files().require(FileKind.DAGS);
         List<AffectedPipeline> affected = new ArrayList<>();
         for (Map.Entry<String, List<String>> dag : current(image).entrySet()) {
             String[] key = dag.getKey().split("/", 2);

@@ -27,6 +27,7 @@ import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
 import io.runink.service.context.DagStore;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TextFile;
@@ -34,6 +35,9 @@ import io.runink.service.preview.ArrivedData;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.service.registry.DriftReport;
 import io.runink.service.workspace.WorkspaceFiles;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +48,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares a contract with a dataset. */
 public final class ContractDrift {
@@ -285,16 +288,7 @@ public final class ContractDrift {
     }
 
     static RunRecord run(ServiceContext context, String id) {
-        List<RunRecord> runs =
-                context.barn().image().runs().values().stream()
-                        .filter(it -> it.run().startsWith(id))
-                        .toList();
-        if (runs.size() != 1) {
-            throw ServiceError.RUN_UNKNOWN.exception(
-                    "run '" + id + "' was not found, or the ID prefix is ambiguous",
-                    "list the runs with 'runi runs list'");
-        }
-        return runs.getFirst();
+        return new PastRuns(context).requireRecord(id);
     }
 
     private Data ofRun(Contract contract, String id) {

@@ -20,6 +20,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.context.DagStore;
 import io.runink.service.context.InternalRuns;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.TemporaryFolder;
 import io.runink.service.golden.GoldenTests;
@@ -27,10 +28,11 @@ import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.DataDifference;
 import io.runink.service.plan.DataDifference.DataVerdict;
 import io.runink.service.plan.DataDifference.SinkDifference;
+import io.runink.service.run.RunFilter;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,11 +189,10 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
     }
 
     private String lastPartition(Deployment deployed) {
-        return state.image().runs().values().stream()
-                .filter(it -> it.status() == RunStatus.COMPLETED && !it.partition().isEmpty())
-                .filter(it -> it.herd().equals(deployed.herd()))
-                .filter(it -> it.scenario().equals(deployed.scenario()))
-                .max(Comparator.comparing(RunRecord::started))
+        return new PastRuns(state.context())
+                .latest(
+                        RunFilter.COMPLETED.ofPipeline(deployed.herd(), deployed.scenario()),
+                        it -> !it.partition().isEmpty())
                 .map(RunRecord::partition)
                 .orElseThrow(() ->
                         ServiceError.NOTHING_TO_REPLAY.exception(

@@ -7,18 +7,18 @@ import io.runink.api.dag.Placeholders;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.api.run.RunStatus;
 import io.runink.api.table.ReadGaps;
 import io.runink.api.table.SinkColumns;
+import io.runink.service.context.PastRuns;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.quarantine.DeadLetter;
-import io.runink.service.run.RunPurpose;
+import io.runink.service.run.RunFilter;
 import io.runink.service.verify.VerifyService.TargetCounts;
 import io.runink.service.verify.VerifyService.TargetVerdict;
 import io.runink.service.verify.VerifyService.VerifiedTarget;
+
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -206,11 +206,12 @@ record TargetComparison(
     /** Only a real run finds the rows that a target cannot store. */
     private Optional<String> refusingRun(SinkTarget target) {
         Dag dag = request.archive().dag();
-        return context.barn().image().runs().values().stream()
-                .filter(it -> it.herd().equals(dag.herd()) && it.scenario().equals(dag.scenario()))
-                .filter(it -> it.status() == RunStatus.COMPLETED)
-                .filter(it -> RunPurpose.of(it) != RunPurpose.TRIAL)
-                .max(Comparator.comparing(RunRecord::started))
+        return new PastRuns(context)
+                .latest(
+                        RunFilter.COMPLETED
+                                .ofPipeline(dag.herd(), dag.scenario())
+                                .withoutInternal(),
+                        _ -> true)
                 .map(RunRecord::report)
                 .filter(report ->
                         report.steps().stream()

@@ -1,4 +1,4 @@
-package io.runink.retention;
+package io.runink.retention.catalog;
 
 import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
