@@ -102,6 +102,10 @@ BENCHMARKS = {
     "schedule": Benchmark("NODES=20 WAITING=1000 PLACEMENTS=100 schedule/run"),
     "schedule-committed": Benchmark("SECONDS_EACH=1 CLIENTS=2 schedule/run committed"),
     "shapes": Benchmark("shapes/run --rows 100"),
+    "sizing-history": Benchmark(
+        'sizing/history.py --pipelines 3 --runs 30 --repeats 1 --work "$WORK"'
+    ),
+    "sizing-soak": Benchmark("sizing/soak.py --minutes 0.1 --interval 0.1"),
     "slices": Benchmark("TRIALS=1 slices/run", "root unshare", "bwrap crun runc"),
     "spark": Benchmark("spark/run --rows 1000 --reps 1", "mvn spark.classpath"),
     "spark-scale": Benchmark("spark/scale.py --rows 1000", "mvn spark.classpath minio curl"),

@@ -5,6 +5,7 @@ import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.barn.cluster.Membership;
 import io.runink.barn.commit.ForwardedCommands;
@@ -31,6 +32,12 @@ import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
+
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,11 +47,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+
 import javax.net.ssl.X509ExtendedKeyManager;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.exceptions.StateMachineException;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import org.jspecify.annotations.Nullable;
 
 /** The open, Raft-backed Barn of one home. */
 final class RaftBarn implements Barn, AutoCloseable {
@@ -98,7 +102,8 @@ final class RaftBarn implements Barn, AutoCloseable {
 
     private CompletableFuture<byte[]> answer(Delivery query, Responders responders) {
         if (Responders.isQuestion(query.content())) {
-            return responders.answer(query.sender(), query.content());
+            boolean restricted = query.worker() && Facts.restrictsWorkers(state().image());
+            return responders.answer(query.sender(), restricted, query.content());
         }
         ForwardedCommands forwarded = ForwardedCommands.parse(query.content());
         try {
@@ -107,7 +112,8 @@ final class RaftBarn implements Barn, AutoCloseable {
             // Ratis closes the whole stream after any other exception.
             return CompletableFuture.failedFuture(new StateMachineException(e.getMessage()));
         }
-        return commits.submit(forwarded).thenApply(ForwardedCommands.Answers::bytes);
+        return commits.submit(query.worker() ? query.sender() : "", forwarded)
+                .thenApply(ForwardedCommands.Answers::bytes);
     }
 
     /** Proposes entries to the local log, or forwards commands to the leader. */

@@ -4,7 +4,7 @@ import { ours, useRuns } from "../herd";
 import { me } from "../me";
 import type { ClusterNode, Schemas } from "../model";
 import { condition, headline, occupation, offers, working } from "../nodes";
-import { refusal } from "../parts/deeds";
+import { Deeds, refusal } from "../parts/deeds";
 import { Head, Section } from "../parts/frame";
 import { StateMark } from "../parts/marks";
 import { None, Read } from "../parts/say";
@@ -30,6 +30,7 @@ export function Cluster() {
           <div class="sheet">
             <div>
               <Section title="Nodes" aside="a run is placed on a node with free capacity and access to its files"><Read answer={nodes}>{({ members }) => <Nodes all={members} />}</Read></Section>
+              {nodes.data && barn.members.some((it) => it.address !== "") && <Workers restricted={nodes.data.restrictedWorkers} />}
               {files && <Files of={files} />}
               {administrator && barn.members.some((it) => it.address !== "") && <JoinTokens />}
               <Engines />
@@ -71,6 +72,16 @@ function Nodes({ all }: { all: readonly ClusterNode[] }) {
         </tr>
       ))}
     </Table>
+  );
+}
+
+function Workers({ restricted }: { restricted: boolean }) {
+  const deed = { path: "worker-restriction", needs: "node.write", herd: "*" };
+  return (
+    <Section title="Workers" aside={restricted ? "restricted" : "trusted"}>
+      <p class="cost">{restricted ? "Workers can only execute the runs that are assigned to them." : "Workers accept commands, so a compromised worker can act as any user."}</p>
+      <Deeds deeds={[restricted ? { ...deed, does: "Trust workers", method: "DELETE", ask: "Let every worker act as any user again?" } : { ...deed, does: "Restrict workers", method: "PUT", ask: "Restrict all workers? Users must then use voting nodes." }]} />
+    </Section>
   );
 }
 

@@ -59,6 +59,10 @@ public enum ServiceError implements ErrorCode {
     OVERRIDDEN("080", ErrorType.USER, ExitStatus.DONE),
     /** A warning: the decision log lacks a change by the owner. */
     NOT_LOGGED("081", ErrorType.USER, ExitStatus.DONE),
+    /** A warning: a voting node executes the command of a worker. */
+    FORWARDED("082", ErrorType.USER, ExitStatus.DONE),
+    NOT_FORWARDED("083", ErrorType.RESOURCES, ExitStatus.REFUSED),
+    FORWARD_LOST("084", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     NOT_ADOPTED("090", ErrorType.USER, ExitStatus.BAD_INPUT),
     SERVER_REQUIRED("099", ErrorType.USER, ExitStatus.REFUSED);
 

@@ -2,6 +2,7 @@ package io.runink.barn.commit;
 
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.barn.Facts;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.barn.ratis.RatisFailures;
@@ -11,6 +12,9 @@ import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
+
+import org.jspecify.annotations.Nullable;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +28,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Group commit: commands that arrive while a batch is in flight form the next batch. The leader
@@ -59,7 +62,9 @@ public final class GroupCommit implements AutoCloseable {
         @Nullable Fingerprint fingerprint();
     }
 
-    private record Pending(ForwardedCommands.Item item, CompletableFuture<State.Answer> answer) {}
+    /** A command, and the worker that sent it; empty for this node or a voting one. */
+    private record Pending(
+            String worker, ForwardedCommands.Item item, CompletableFuture<State.Answer> answer) {}
 
     private final Log log;
     private final PolicyEnforcement gate;
@@ -98,7 +103,7 @@ public final class GroupCommit implements AutoCloseable {
     private CompletableFuture<Long> ask(@Nullable BarnCommand command) {
         CompletableFuture<State.Answer> answer;
         synchronized (queue) {
-            answer = enqueue(new ForwardedCommands.Item(client, ++sequences, command));
+            answer = enqueue("", new ForwardedCommands.Item(client, ++sequences, command));
         }
         return answer.thenApply(given -> {
             Problem refusal = given.refusal();
@@ -111,11 +116,26 @@ public final class GroupCommit implements AutoCloseable {
 
     /** Handles commands forwarded by another node, and responds to those decided in time. */
     public CompletableFuture<ForwardedCommands.Answers> submit(ForwardedCommands forwarded) {
+        return submit("", forwarded);
+    }
+
+    /** Handles the commands of a worker, or those of a voting node if the name is empty. */
+    public CompletableFuture<ForwardedCommands.Answers> submit(
+            String worker, ForwardedCommands forwarded) {
+        // With another node's idempotency keys, a worker could make that node's commands count as
+        // done.
+        String scope =
+                !worker.isEmpty() && Facts.restrictsWorkers(log.state().image())
+                        ? worker + "/"
+                        : "";
         List<CompletableFuture<ForwardedCommands.Answer>> answers = new ArrayList<>();
         synchronized (queue) {
             for (ForwardedCommands.Item item : forwarded.items()) {
+                var scoped =
+                        new ForwardedCommands.Item(
+                                scope + item.client(), item.sequence(), item.command());
                 answers.add(
-                        enqueue(item)
+                        enqueue(worker, scoped)
                                 .thenApply(answer ->
                                         new ForwardedCommands.Answer(item.client(), answer)));
             }
@@ -129,8 +149,8 @@ public final class GroupCommit implements AutoCloseable {
                                         .toList()));
     }
 
-    private CompletableFuture<State.Answer> enqueue(ForwardedCommands.Item item) {
-        Pending pending = new Pending(item, new CompletableFuture<>());
+    private CompletableFuture<State.Answer> enqueue(String worker, ForwardedCommands.Item item) {
+        Pending pending = new Pending(worker, item, new CompletableFuture<>());
         if (closed) {
             pending.answer().completeExceptionally(closed());
         } else if (!queue.offer(pending)) {
@@ -207,6 +227,12 @@ public final class GroupCommit implements AutoCloseable {
     /** Forwards as many commands as fit in a message, and completes those that get a response. */
     private void forward(List<Pending> open, long nanos)
             throws InterruptedException, ExecutionException, TimeoutException {
+        // The leader would take a relayed command for this node's own, so the worker must resend
+        // it.
+        open.stream().filter(it -> !it.worker().isEmpty()).forEach(it -> it.answer().cancel(false));
+        if (open.removeIf(it -> it.answer().isDone())) {
+            return;
+        }
         List<Pending> part = fitting(open, it -> message(it).bytes().length);
         if (part.isEmpty()) {
             return;
@@ -284,7 +310,12 @@ public final class GroupCommit implements AutoCloseable {
         for (Pending pending : part) {
             ForwardedCommands.Item asked = pending.item();
             LogEntry.Item item =
-                    state.decide(gate, asked.client(), asked.sequence(), asked.command());
+                    state.decide(
+                            gate,
+                            pending.worker(),
+                            asked.client(),
+                            asked.sequence(),
+                            asked.command());
             items.add(item);
             // The index of the entry becomes a run's fencing token, which must be unique.
             if (item.records().stream().anyMatch(BarnRecord.Assigned.class::isInstance)) {

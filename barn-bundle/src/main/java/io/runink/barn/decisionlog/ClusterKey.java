@@ -11,6 +11,11 @@ import io.runink.barn.replica.BarnAccess;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.ledger.SigningKey;
 import io.runink.support.AtomicFiles;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,9 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The key that signs a cluster's evidence: the first key of a voting node to be recorded as a fact.
@@ -309,7 +311,9 @@ final class ClusterKey {
 
     /** Records a worker's former key, then deletes it: all nodes now accept its signatures. */
     void maintainWorker() throws IOException {
-        record();
+        if (!Facts.restrictsWorkers(barn.local())) {
+            record();
+        }
         String wanted = current(barn.local());
         // A voting node that was just removed may have the only copy of the cluster's key.
         if (SignedDecisionLog.stored(ownFile).filter(it -> !name(it).equals(wanted)).isPresent()) {

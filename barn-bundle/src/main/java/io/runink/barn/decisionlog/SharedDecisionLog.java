@@ -12,6 +12,7 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.json.Json;
 import io.runink.ledger.Dsse;
 import io.runink.ledger.SigningKey;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,11 @@ public final class SharedDecisionLog implements DecisionLog {
     }
 
     private record Responder(String topic, Handler handler) implements NodeResponder {
+        @Override
+        public boolean servesRestrictedWorkers() {
+            return topic.equals(MissingEntries.TOPIC) || topic.equals(HEAD);
+        }
+
         @Override
         public byte[] answer(byte[] question) throws IOException {
             // An unauthenticated sender is not a voting node.

@@ -15,14 +15,16 @@ import io.runink.barn.cluster.Membership;
 import io.runink.barn.cluster.RenewingKeyManager;
 import io.runink.barn.cluster.Roster;
 import io.runink.barn.state.decision.BarnError;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains a running node's identity: it lists its key, renews its certificate, and keeps its
@@ -85,6 +87,10 @@ public final class Identity implements AutoCloseable {
         return peers.keys();
     }
 
+    public WorkerRestriction restriction() {
+        return new WorkerRestriction(peers, barn);
+    }
+
     public JoinTokens tokens() {
         return new JoinTokens(peers, barn);
     }
@@ -107,7 +113,7 @@ public final class Identity implements AutoCloseable {
 
     /** Throws if a worker has sent commands that would change the cluster's voters or members. */
     public void requirePermitted(Delivery from, List<BarnCommand> commands) {
-        if (from.restricted() && !commands.stream().allMatch(peers.facts()::permitsWorker)) {
+        if (from.worker() && !commands.stream().allMatch(peers.facts()::permitsWorker)) {
             throw BarnError.VOTER_ONLY.exception(
                     "worker '" + from.sender() + "' cannot change the keys of the cluster",
                     "run the command on a voting node");

@@ -7,6 +7,9 @@ import io.runink.api.barn.Facts;
 import io.runink.barn.cluster.Roster;
 import io.runink.barn.decisionlog.SharedDecisionLog;
 import io.runink.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +17,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that list a cluster's nodes and join tokens. Their keys contain the cluster ID, so a
@@ -82,6 +84,10 @@ record IdentityFacts(UUID cluster, BarnImage image) {
 
     Fact grant(String fingerprint, @Nullable Grant grant) {
         return put(key(TOKENS + fingerprint), grant == null ? null : Json.text(grant));
+    }
+
+    Fact restricted(boolean restricted) {
+        return put(Facts.RESTRICTED_WORKERS, restricted ? key(NODES) : null);
     }
 
     Fact enforced(boolean enforced) {

@@ -1,6 +1,7 @@
 package io.runink.barn.link;
 
 import io.runink.api.node.NodeResponder;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -46,18 +47,26 @@ public final class Responders {
 
     /** Handles a request on a separate thread, so that Raft's threads are not blocked. */
     public CompletableFuture<byte[]> answer(String sender, byte[] message) {
+        return answer(sender, false, message);
+    }
+
+    /** Handles a request whose sender may be a restricted worker. */
+    public CompletableFuture<byte[]> answer(String sender, boolean restricted, byte[] message) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         Thread.ofVirtual()
                 .name("node-answer")
-                .start(() -> answer.complete(answered(sender, message)));
+                .start(() -> answer.complete(answered(sender, restricted, message)));
         return answer;
     }
 
-    private byte[] answered(String sender, byte[] message) {
+    private byte[] answered(String sender, boolean restricted, byte[] message) {
         PeerRequest question = PeerRequest.parse(message);
         NodeResponder responder = byTopic.get(question.topic());
         if (responder == null) {
             return marked(REASON, text("that node has no handler for '" + question.topic() + "'"));
+        }
+        if (restricted && !responder.servesRestrictedWorkers()) {
+            return marked(REASON, text("worker '" + sender + "' is restricted"));
         }
         try {
             return marked(ANSWER, responder.answer(sender, question.content()));

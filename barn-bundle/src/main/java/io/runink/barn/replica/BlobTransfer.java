@@ -102,6 +102,11 @@ final class BlobTransfer implements NodeResponder {
     }
 
     @Override
+    public boolean servesRestrictedWorkers() {
+        return true;
+    }
+
+    @Override
     public String topic() {
         return TOPIC;
     }

@@ -6,6 +6,7 @@ import io.runink.api.node.ClusterStorage.NodeCopies;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.support.Sha256;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -50,6 +51,11 @@ record CopyCensus(BarnAccess barn, NodeLink link, Mirror mirror, ReplicaLoop loo
         List<String> where(Predicate<String> test) {
             return new ArrayList<>(files.keySet().stream().filter(test).toList());
         }
+    }
+
+    @Override
+    public boolean servesRestrictedWorkers() {
+        return true;
     }
 
     @Override

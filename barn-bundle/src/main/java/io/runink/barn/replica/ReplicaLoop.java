@@ -6,6 +6,11 @@ import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.barn.replica.Publisher.Owner;
+import io.runink.barn.state.decision.BarnError;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +25,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replica's background work. One thread copies files to this node. Another enables replication,
@@ -231,7 +234,7 @@ final class ReplicaLoop implements AutoCloseable {
             }
             // Another node has published the stale ones in the meantime.
             List<String> own = batch.stream().filter(it -> !mirror.isStale(it)).toList();
-            publisher.publish(own, Owner.NONE);
+            publishPermitted(own);
             if (imports) {
                 // An import whose entry has just changed is compared again.
                 mirror.endImport(
@@ -250,6 +253,27 @@ final class ReplicaLoop implements AutoCloseable {
             }
         } finally {
             mirror.release(batch);
+        }
+    }
+
+    /**
+     * Discards the changes that a restricted worker may not publish, so that they block nothing.
+     */
+    private void publishPermitted(List<String> paths) throws IOException, InterruptedException {
+        try {
+            publisher.publish(paths, Owner.NONE);
+        } catch (RuninkException e) {
+            if (!e.problems().getFirst().code().equals(BarnError.RESTRICTED_WORKER.code())) {
+                throw e;
+            }
+            if (paths.size() == 1) {
+                LOG.warn("the change of '{}' is discarded: {}", paths.getFirst(), e.getMessage());
+                mirror.revert(paths);
+                return;
+            }
+            for (String path : paths) {
+                publishPermitted(List.of(path));
+            }
         }
     }
 

@@ -13,6 +13,9 @@ import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.PersonReport;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
+
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -45,6 +48,11 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public ErasureCertificate approve(Caller caller, ErasureId id) {
+        Forwarder forwarder = services.need(Forwarder.class);
+        if (forwarder.required()) {
+            return forwarder.forward(ForwardedCall.APPROVE_ERASURE, caller, id);
+        }
+
         return new ErasureRequests(new ServiceContext(services, caller)).approve(id.erasure());
     }
 

@@ -20,18 +20,22 @@ import io.runink.service.Services;
 import io.runink.service.alert.Alert;
 import io.runink.service.alert.AlertService;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.run.RunSummary;
+
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Manages alerts and receivers. The Barn filters them and authorizes each change. */
 @Component(service = AlertService.class)
@@ -176,6 +180,11 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public TestDelivery testReceiver(Caller caller, ReceiverName receiver) {
+        Forwarder forwarder = services.need(Forwarder.class);
+        if (forwarder.required()) {
+            return forwarder.forward(ForwardedCall.TEST_RECEIVER, caller, receiver);
+        }
+
         context(caller).require(Action.NODE_WRITE, Policy.ALL);
         Receiver found = new Receivers(context(caller)).find(receiver.name());
         services.need(Notifier.class).test(found);

@@ -15,7 +15,13 @@ import io.runink.service.cluster.ClusterAdmin;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
+import io.runink.service.forward.Forwarder;
 import io.runink.service.provenance.ErasureLog;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +31,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Authorizes the operations of {@link BarnCluster}. */
 @Component(service = ClusterAdmin.class)
@@ -84,6 +87,12 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     @Override
     public BarnBackup backup(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
+        // A partial backup omits the sealed files, so a worker can write it alone.
+        if ((request.encrypt() || !request.partial())
+                && services.need(Forwarder.class).required()) {
+            BackupContents copied = services.need(Forwarder.class).backup(caller, request);
+            return new BarnBackup(request.file(), copied.revision(), copied);
+        }
         ClusterStorage storage = storage(caller, "barn:backup");
         BackupContents contents =
                 request.encrypt()

@@ -17,6 +17,14 @@ import io.runink.service.access.DecisionLogService;
 import io.runink.service.context.ServiceContext;
 import io.runink.service.file.AtomicFile;
 import io.runink.service.file.TextFile;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
+
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +32,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Reads, exports and verifies the decision log. */
 @Component(service = DecisionLogService.class)
@@ -56,6 +60,11 @@ public final class DefaultDecisionLogService implements DecisionLogService {
 
     @Override
     public SigningKeys rotateKey(Caller caller) {
+        Forwarder forwarder = services.need(Forwarder.class);
+        if (forwarder.required()) {
+            return forwarder.forward(ForwardedCall.ROTATE_SIGNING_KEY, caller, "");
+        }
+
         AccessControl access = new AccessControl(services);
         access.requireChange(caller, Action.NODE_WRITE, Policy.ALL, ROTATION);
         DecisionLog log = services.need(DecisionLog.class);

@@ -6,21 +6,25 @@ import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCluster;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Facts;
 import io.runink.api.node.NodeState;
 import io.runink.operations.node.NodeRuns;
 import io.runink.operations.node.NodeSummaries;
+import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.cluster.NodeService;
 import io.runink.service.context.ServiceContext;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Reads nodes from the unfiltered Barn, and hides the IDs of runs that the caller may not see. */
 @Component(service = NodeService.class)
@@ -40,12 +44,15 @@ public final class DefaultNodeService implements NodeService {
     public NodeList list(Caller caller) {
         ServiceContext context = new ServiceContext(services, caller);
         context.requireSomewhere(Action.HERD_READ);
+        var members = context.need(BarnCluster.class).status().members();
+        BarnImage image = unfiltered();
         return new NodeList(
                 NodeSummaries.all(
-                        context.need(BarnCluster.class).status().members(),
-                        unfiltered(),
+                        members,
+                        image,
                         visibleRuns(context),
-                        context.may(Action.NODE_WRITE, Policy.ALL)));
+                        context.may(Action.NODE_WRITE, Policy.ALL)),
+                Facts.restrictsWorkers(image));
     }
 
     @Override
@@ -109,6 +116,25 @@ public final class DefaultNodeService implements NodeService {
                 NodeRuns.of(NodeRuns.dependent(request.node(), unfiltered()), visibleRuns(context));
         context.barn().submit(new BarnCommand.ForgetNode(request.node(), Instant.now()));
         return new ForgottenNode(request.node(), failed.visible(), failed.others());
+    }
+
+    @Override
+    public WorkerRestriction restrictWorkers(Caller caller) {
+        return restrict(caller, true);
+    }
+
+    @Override
+    public WorkerRestriction trustWorkers(Caller caller) {
+        return restrict(caller, false);
+    }
+
+    private WorkerRestriction restrict(Caller caller, boolean restricted) {
+        AccessControl access = new AccessControl(services);
+        String change = restricted ? "workers:restrict" : "workers:trust";
+        access.requireChange(caller, Action.NODE_WRITE, Policy.ALL, change);
+        services.need(BarnCluster.class).restrictWorkers(restricted);
+        access.recordOwnerChange(caller, Action.NODE_WRITE, Policy.ALL, change);
+        return new WorkerRestriction(restricted);
     }
 
     private BarnImage unfiltered() {

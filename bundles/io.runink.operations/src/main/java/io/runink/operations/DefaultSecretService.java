@@ -9,14 +9,18 @@ import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.service.access.SecretService;
 import io.runink.service.context.ServiceContext;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
 import io.runink.spi.contract.Tokens;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Stores secrets in the Barn, which authorizes the changes and filters the reads. */
 @Component(service = SecretService.class)
@@ -71,6 +75,11 @@ public final class DefaultSecretService implements SecretService {
 
     @Override
     public DetokenizedValues detokenize(Caller caller, Detokenize request) {
+        Forwarder forwarder = services.need(Forwarder.class);
+        if (forwarder.required()) {
+            return forwarder.forward(ForwardedCall.DETOKENIZE, caller, request);
+        }
+
         String herd = herd(caller, request.herd());
         Tokens tokens = tokens(caller, herd, request.key());
         List<String> values =

@@ -13,6 +13,7 @@ import io.runink.quarantine.queue.QueuePage;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RowDiscard;
 import io.runink.quarantine.queue.RowSelection;
+import io.runink.quarantine.replay.ForwardedRepair;
 import io.runink.quarantine.replay.KeySearch;
 import io.runink.quarantine.replay.KeyedQueue;
 import io.runink.quarantine.replay.ReplayDryRun;
@@ -32,6 +33,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -109,12 +111,20 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     @Override
     public FixResult fix(Caller caller, RepairRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
+        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        if (forwarded.isPresent()) {
+            return forwarded.get().fix(request);
+        }
         return new ReplayDryRun(context, plan(context, request)).run();
     }
 
     @Override
     public ReplayResult replay(Caller caller, ReplayRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
+        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        if (forwarded.isPresent()) {
+            return forwarded.get().replay(request);
+        }
         ReplayPlan plan = plan(context, request.repair());
         ReplayScope scope = plan.scope();
         return new ReplayResult(
@@ -124,6 +134,10 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     @Override
     public SubmittedReplay submitReplay(Caller caller, ReplayRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
+        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        if (forwarded.isPresent()) {
+            return forwarded.get().submit(request);
+        }
         ReplayPlan plan = plan(context, request.repair());
         ReplayScope scope = plan.scope();
         String run = context.runs().submit(plan.request(), request.maxWait());

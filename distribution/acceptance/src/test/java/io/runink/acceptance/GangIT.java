@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests pipelines across a node and two workers. Each step needs more than half a node, so rows
@@ -93,6 +95,7 @@ final class GangIT {
         awaitAllReady();
         // Few slices here could be reused, and warming replacements costs more than it saves.
         CheapSlices.startOnDemand(first);
+        first.run("nodes", "restrict").exits(0);
         cores = members(_ -> true).getFirst().path("cpuMillis").asInt() / 1_000;
         large = "@requires(cpu=%d)".formatted(cores / 2 + 1);
         first.write("Item.java", CONTRACT.replace("FOLDER", temporary.toString()));
@@ -269,7 +272,9 @@ final class GangIT {
     @Test
     void aSettingOfAStepAppliesOnEveryNode() throws IOException {
         first.run("plugin", "install", LimitPlugin.build(temporary, 9)).exits(0);
+        first.run("nodes", "restrict", "--lift").exits(0);
         nodes.getLast().run("config", "set", "limit", "rows", "3", "--for-herd", "walled").exits(0);
+        first.run("nodes", "restrict").exits(0);
         first.run("config", "set", "limit", "rows", "5", "--node", "n2").exits(2);
 
         JsonNode report =

@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,10 +22,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Injects seeded faults into five machines while a run writes to five systems, and compares their
@@ -30,6 +32,10 @@ final class SinkFaultsIT {
     private static final int MACHINES = 5;
     private static final int FAULTS = Integer.getInteger("runink.faults", Sample.LONG ? 100 : 2);
     private static final long SEED = Long.getLong("runink.seed", 1);
+
+    /** Odd seeds restrict the workers, and even seeds also submit runs on them. */
+    private static final boolean RESTRICTED = SEED % 2 != 0;
+
     private static final Set<String> ENDED = Set.of("completed", "failed", "cancelled");
 
     /** A short trial has the first kinds, because {@link UnreliableClusterIT} has the others. */
@@ -65,6 +71,9 @@ final class SinkFaultsIT {
         Runi first = machines.install(1);
         machines.found(1);
         first.run("config", "set", "cluster", "lease-seconds", "10").exits(0);
+        if (RESTRICTED) {
+            first.run("nodes", "restrict").exits(0);
+        }
         for (int machine = 2; machine <= MACHINES; machine++) {
             machines.join(machine, 1);
         }
@@ -115,7 +124,7 @@ final class SinkFaultsIT {
     }
 
     private void inject(Fault fault, int number) throws Exception {
-        int asked = 1 + random.nextInt(MACHINES);
+        int asked = 1 + random.nextInt(RESTRICTED ? Machines.VOTERS : MACHINES);
         String phase = random.nextInt(3) == 0 ? "running" : "committing";
         boolean leader = random.nextInt(5) == 0;
         int delay = random.nextInt(phase.equals("running") ? 3000 : 300);

@@ -1,5 +1,7 @@
 package io.runink.api.barn;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -7,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 import javax.net.ssl.X509ExtendedKeyManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Administers the Raft cluster that replicates the Barn. Available as soon as the kernel starts, so
@@ -191,4 +193,9 @@ public interface BarnCluster {
      * @return the location of the old files
      */
     Path rebuild();
+
+    /** Restricts all workers to the runs that are assigned to them, or trusts them again. */
+    default void restrictWorkers(boolean restricted) {
+        throw new UnsupportedOperationException("restricted workers");
+    }
 }

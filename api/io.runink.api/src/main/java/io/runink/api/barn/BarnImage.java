@@ -15,6 +15,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskState;
 import io.runink.api.workflow.Workflow;
+
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -223,16 +224,17 @@ public record BarnImage(
 
     /**
      * Returns the node that performs transferable work for a node: the node itself or, if it is
-     * lost or forgotten, the first ready node.
+     * lost or forgotten, the first ready node. A restricted worker performs none.
      */
     public String standIn(String node) {
         NodeState known = nodes.get(node);
         boolean works = known != null && known.status() != NodeState.Status.LOST;
-        return works
+        return works && !Facts.restricts(node, this)
                 ? node
                 : nodes.values().stream()
                         .filter(it -> it.status() == NodeState.Status.READY)
                         .map(NodeState::name)
+                        .filter(it -> !Facts.restricts(it, this))
                         .findFirst()
                         .orElse(node);
     }

@@ -1,12 +1,14 @@
 package io.runink.api.barn;
 
 import io.runink.api.error.RuninkException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Small values that all nodes of a cluster share, stored in the Barn by key. The Raft log cannot be
@@ -17,6 +19,9 @@ public final class Facts {
     /** The fact that is stored first, once every node of the cluster supports facts. */
     public static final String ENABLED = "enabled";
 
+    /** The fact that restricts workers. Its value is the key prefix of the nodes' identities. */
+    public static final String RESTRICTED_WORKERS = "restricted-workers";
+
     /** A conflict means that another change succeeded, so only heavy contention reaches this. */
     private static final int ATTEMPTS = 20;
 
@@ -25,6 +30,21 @@ public final class Facts {
     /** Returns whether facts are in use: false if standalone, or while any node is older. */
     public static boolean enabled(BarnImage image) {
         return image.governance().facts().containsKey(ENABLED);
+    }
+
+    /** Returns whether workers may only execute the runs that are assigned to them. */
+    public static boolean restrictsWorkers(BarnImage image) {
+        return image.governance().facts().containsKey(RESTRICTED_WORKERS);
+    }
+
+    /** Returns whether a node is a restricted worker. An identity is stored as canonical JSON. */
+    public static boolean restricts(String node, BarnImage image) {
+        String prefix = image.governance().facts().get(RESTRICTED_WORKERS);
+        return prefix != null
+                && !image.governance()
+                        .facts()
+                        .getOrDefault(prefix + node, "")
+                        .contains("\"votes\":true");
     }
 
     /** Returns the facts whose keys start with a prefix, by the rest of their keys. */

@@ -24,4 +24,9 @@ public interface NodeResponder {
     default byte[] answer(String sender, byte[] question) throws IOException {
         return answer(question);
     }
+
+    /** Returns whether restricted workers need this responder, and may use it. */
+    default boolean servesRestrictedWorkers() {
+        return false;
+    }
 }

@@ -1,12 +1,15 @@
 package io.runink.service.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+
 import io.runink.service.Caller;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes and drains the nodes that execute runs. In responses, {@code runs} are the runs that
@@ -41,7 +44,10 @@ public interface NodeService {
             List<String> isolation,
             List<String> folders) {}
 
-    record NodeList(List<NodeSummary> members) {}
+    record NodeList(List<NodeSummary> members, boolean restrictedWorkers) {}
+
+    /** Whether workers may only execute the runs that are assigned to them. */
+    record WorkerRestriction(boolean restrictedWorkers) {}
 
     record NodeName(String node) {}
 
@@ -72,4 +78,10 @@ public interface NodeService {
 
     /** Declares that a lost node will not return. */
     ForgottenNode forget(Caller caller, NodeName request);
+
+    /** Restricts all current and future workers to the runs that are assigned to them. */
+    WorkerRestriction restrictWorkers(Caller caller);
+
+    /** Lets workers submit commands for their users again. */
+    WorkerRestriction trustWorkers(Caller caller);
 }

@@ -4,7 +4,9 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.command.ServiceLookup;
 import io.runink.api.node.HomeReplica;
 import io.runink.service.Services;
+import io.runink.service.forward.Forwarder;
 import io.runink.service.gateway.RequestKeys;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ public final class FakeServices implements ServiceLookup {
 
     public FakeServices(KernelInfo kernel) {
         provider = new Services(kernel, this);
+        add(Forwarder.class, Forwarder.class, NoForwarder::new);
         add(RequestKeys.class, RequestKeys.NONE, () -> RequestKeys.NONE);
         add(HomeReplica.class, HomeReplica.NONE, () -> HomeReplica.NONE);
     }

@@ -9,6 +9,11 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.slice.SinkTask;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,9 +24,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes the staged data of attempts whose runs have ended or restarted without them. The Barn
@@ -114,7 +116,9 @@ public final class AttemptSweeper implements AutoCloseable {
                 .forEach(it -> entries.put(it.stagingName(), it));
         Set<String> names = new HashSet<>(entries.keySet());
         names.addAll(undo.rows().runs());
-        names.addAll(undo.rows().replicated().runs());
+        if (!worker()) {
+            names.addAll(undo.rows().replicated().runs());
+        }
         sweeps.keySet().retainAll(names);
         if (names.isEmpty()) {
             return;

@@ -2,7 +2,9 @@ package io.runink.agent.depot;
 
 import io.runink.agent.log.AttemptLog;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.plan.Assignment;
@@ -173,8 +175,10 @@ public final class RunReplica {
 
     private void withdraw(String id) {
         try {
-            RunRecord run = active() ? barn.image().runs().get(id) : null;
+            BarnImage image = active() ? barn.image() : BarnImage.EMPTY;
+            RunRecord run = image.runs().get(id);
             if (run != null
+                    && !Facts.restricts(barn.node(), image)
                     && (run.status() == RunStatus.CANCELLED || run.publications().isEmpty())) {
                 sync();
                 if (delete(rows(id))) {

@@ -5,6 +5,10 @@ import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.posix.Posix;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -17,8 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This node's part of an attempt, and its streams to and from the other nodes. Slices have no
@@ -172,7 +174,7 @@ public final class RunStreams implements AutoCloseable {
     private SendBuffer offer(int stream) {
         FetchRequest name = name(stream);
         offered.add(name);
-        return wires.responder().offer(name);
+        return wires.responder().offer(name, assignment::uses);
     }
 
     private FetchRequest name(int stream) {

@@ -2,12 +2,16 @@ package io.runink.agent.wire;
 
 import io.runink.api.node.NodeResponder;
 import io.runink.json.Json;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
+import java.util.function.Predicate;
 
 /** Serves other nodes the streams that originate on this node. */
 @Component(service = {NodeResponder.class, WireResponder.class})
@@ -18,11 +22,18 @@ public final class WireResponder implements NodeResponder {
     /** Well below the 3 s request timeout of Ratis. */
     private static final Duration POLL = Duration.ofMillis(500);
 
-    private final Map<FetchRequest, SendBuffer> streams = new ConcurrentHashMap<>();
+    private record Offered(SendBuffer buffer, Predicate<String> readers) {}
+
+    private final Map<FetchRequest, Offered> streams = new ConcurrentHashMap<>();
 
     /** Called by Declarative Services. */
     @Activate
     public WireResponder() {}
+
+    @Override
+    public boolean servesRestrictedWorkers() {
+        return true;
+    }
 
     @Override
     public String topic() {
@@ -31,26 +42,28 @@ public final class WireResponder implements NodeResponder {
 
     @Override
     public byte[] answer(byte[] question) throws IOException {
-        FetchRequest asked = Json.read(question, FetchRequest.class);
-        SendBuffer stream = streams.get(asked.first());
-        if (stream == null) {
-            throw new IOException("that node is not executing this attempt");
-        }
-        return stream.fetch(asked.offset(), POLL);
+        throw new IOException("the sender is not authenticated");
     }
 
-    /** Registers a new stream. */
-    SendBuffer offer(FetchRequest stream) {
+    @Override
+    public byte[] answer(String sender, byte[] question) throws IOException {
+        FetchRequest asked = Json.read(question, FetchRequest.class);
+        Offered stream = streams.get(asked.first());
+        if (stream == null || !stream.readers().test(sender)) {
+            throw new IOException("that node is not executing this attempt");
+        }
+        return stream.buffer().fetch(asked.offset(), POLL);
+    }
+
+    /** Registers a new stream, which only the given nodes may read. */
+    SendBuffer offer(FetchRequest stream, Predicate<String> readers) {
         SendBuffer buffer = new SendBuffer();
-        streams.put(stream, buffer);
+        streams.put(stream, new Offered(buffer, readers));
         return buffer;
     }
 
     /** Unregisters and abandons a stream. */
     void withdraw(FetchRequest stream) {
-        SendBuffer buffer = streams.remove(stream);
-        if (buffer != null) {
-            buffer.abandon();
-        }
+        Optional.ofNullable(streams.remove(stream)).ifPresent(it -> it.buffer().abandon());
     }
 }

@@ -8,7 +8,13 @@ import io.runink.api.herd.IsolationLevel;
 import io.runink.api.node.NodeLink;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
+import io.runink.json.Json;
 import io.runink.posix.Posix;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -27,9 +33,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Transfers bytes between sockets of two nodes over a link that loses requests and responses. */
 @Timeout(60)
@@ -75,7 +78,7 @@ final class RunStreamsTest {
             int number = asked.incrementAndGet();
             try {
                 if (!questionLost.test(number)) {
-                    byte[] answer = responder.answer(question);
+                    byte[] answer = responder.answer(RUN.agent(), question);
                     assertThat(answer.length).isLessThanOrEqualTo(BYTES_MAX);
                     if (!answerLost.test(number)) {
                         return CompletableFuture.completedFuture(answer);
@@ -234,5 +237,14 @@ final class RunStreamsTest {
         assertThat(buffer.fetch(3, Duration.ZERO)).containsExactly(FetchRequest.BYTES);
 
         assertThatThrownBy(() -> buffer.fetch(0, Duration.ZERO)).hasMessageContaining("expected 3");
+    }
+
+    @Test
+    void aNodeThatHasNoPartInTheRunCannotReadItsStreams() throws IOException {
+        producer.outcome().close();
+        byte[] request = Json.bytes(new FetchRequest("r1", 7, FetchRequest.OUTCOME, 0));
+
+        assertThatThrownBy(() -> responder.answer("n3", request)).isInstanceOf(IOException.class);
+        assertThat(responder.answer("n1", request)).containsExactly(FetchRequest.END);
     }
 }

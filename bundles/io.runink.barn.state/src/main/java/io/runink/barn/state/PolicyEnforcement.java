@@ -24,8 +24,11 @@ import io.runink.barn.state.decision.Decision;
 import io.runink.barn.state.format.EleventhFormat;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.task.TaskRules;
+import io.runink.barn.state.worker.WorkerFacts;
+import io.runink.barn.state.worker.WorkerRights;
 import io.runink.barn.state.workflow.WorkflowBackfills;
 import io.runink.barn.state.workflow.WorkflowProgress;
+
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -116,6 +119,31 @@ public record PolicyEnforcement(
         return judged(new Decision(records, decided.refusal()), operation, at, who, rule);
     }
 
+    /** Decides a command of a restricted worker. Its denial logs no text from the command. */
+    Judged decide(String worker, BarnCommand command, BarnImage image, String salt) {
+        boolean permitted = new WorkerRights(worker, image).permits(command);
+        if (permitted || WorkerRights.isReport(command)) {
+            Judged judged = decide(command, image, salt);
+            List<BarnRecord> records = judged.decision().records();
+            if (permitted) {
+                return new Judged(
+                        new Decision(
+                                new WorkerFacts(worker, image).withDigests(records),
+                                judged.decision().refusal()),
+                        judged.leaf());
+            }
+            if (records.isEmpty()) {
+                return byWorker(worker, judged.decision());
+            }
+        }
+        return byWorker(worker, Decision.refuse(WorkerRights.denial(worker)));
+    }
+
+    private Judged byWorker(String worker, Decision decision) {
+        return judged(
+                decision, work(Policy.ALL, "node " + worker), clock.instant(), PLATFORM, PLATFORM);
+    }
+
     /**
      * Returns the operations that must all be permitted. An apply requires the same rights as the
      * commands that it replaces, so that rules for single deployments hold for it too.
@@ -185,7 +213,7 @@ public record PolicyEnforcement(
                         ? RunAlerts.resolving(told.records(), image).stream()
                                 .map(it -> RunSpans.timed(it, image, at))
                         : told.records().stream().flatMap(EleventhFormat::forOlderNodes);
-        return new Decision(stored.toList(), told.refusal());
+        return new Decision(WorkerFacts.withRoles(stored.toList(), image), told.refusal());
     }
 
     /**

@@ -4,6 +4,7 @@ import io.runink.api.barn.Barn.Change;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.barn.Facts;
 import io.runink.api.error.ErrorCategory;
 import io.runink.api.error.Problem;
 import io.runink.api.workflow.WorkflowError;
@@ -11,6 +12,10 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.ledger.Frontier;
 import io.runink.support.Sha256;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /**
  * The immutable state of the state machine: the image, and the latest responses to each client,
@@ -142,6 +145,20 @@ public record State(BarnImage image, SortedMap<String, Client> clients, Decision
      */
     public LogEntry.Item decide(
             PolicyEnforcement gate, String client, long sequence, @Nullable BarnCommand command) {
+        return decide(gate, "", client, sequence, command);
+    }
+
+    /**
+     * Decides a command that a worker may have sent.
+     *
+     * @param worker its authenticated name; empty for a voting node
+     */
+    public LogEntry.Item decide(
+            PolicyEnforcement gate,
+            String worker,
+            String client,
+            long sequence,
+            @Nullable BarnCommand command) {
         Optional<Answer> known = answer(client, sequence);
         if (known.isPresent()) {
             Answer answer = known.get();
@@ -163,7 +180,10 @@ public record State(BarnImage image, SortedMap<String, Client> clients, Decision
         if (command == null) {
             return new LogEntry.Item(client, sequence, 0, List.of(), null, "");
         }
-        PolicyEnforcement.Judged judged = gate.decide(command, image, decisions.salt());
+        PolicyEnforcement.Judged judged =
+                !worker.isEmpty() && Facts.restrictsWorkers(image)
+                        ? gate.decide(worker, command, image, decisions.salt())
+                        : gate.decide(command, image, decisions.salt());
         Decision decision = judged.decision();
         return new LogEntry.Item(
                 client, sequence, 0, decision.records(), decision.refusal(), judged.leaf().text());

@@ -24,6 +24,14 @@ import io.runink.service.cluster.NodeService.NodeName;
 import io.runink.service.cluster.NodeService.NodeSummary;
 import io.runink.service.file.AtomicFile;
 import io.runink.support.AtomicFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,11 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Shows, drains and resumes the nodes that execute runs. */
 @Command(
@@ -50,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "A run can execute on any node that has capacity and access to its files."
         },
         synopsisSubcommandLabel =
-                "(list | show | drain | resume | forget | token | tokens | revoke)",
+                "(list | show | drain | resume | forget | restrict | token | tokens | revoke)",
         footerHeading = "%nExample:%n",
         footer = "  runi nodes list")
 public final class NodesCommand {
@@ -74,7 +77,16 @@ public final class NodesCommand {
             footer = "  runi nodes list --json")
     int list(@Mixin StandardOptions standard) {
         NodeList list = service().list(session.caller());
-        session.console().answer(list, () -> print(list.members(), session.console()));
+        session.console()
+                .answer(
+                        list,
+                        () -> {
+                            print(list.members(), session.console());
+                            if (list.members().stream()
+                                    .anyMatch(it -> it.role().equals("worker"))) {
+                                printTrust(list.restrictedWorkers());
+                            }
+                        });
         return 0;
     }
 
@@ -240,6 +252,30 @@ public final class NodesCommand {
                                 failed == 1 ? "has" : "have");
         console.answer(node, () -> console.line(text));
         return 0;
+    }
+
+    @Command(
+            name = "restrict",
+            description = "Restrict all workers to the runs that are assigned to them.",
+            footerHeading = "%nExample:%n",
+            footer = "  runi nodes restrict")
+    int restrict(
+            @Mixin StandardOptions standard,
+            @Option(names = "--lift", description = "Trust workers again.") boolean lift) {
+        var result =
+                lift
+                        ? service().trustWorkers(session.caller())
+                        : service().restrictWorkers(session.caller());
+        session.console().answer(result, () -> printTrust(result.restrictedWorkers()));
+        return 0;
+    }
+
+    private void printTrust(boolean restricted) {
+        session.console()
+                .line(
+                        restricted
+                                ? "Workers are restricted to the runs that are assigned to them."
+                                : "Workers can act as any user; see 'runi nodes restrict'.");
     }
 
     @Command(

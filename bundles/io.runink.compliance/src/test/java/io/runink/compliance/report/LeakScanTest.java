@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.service.testing.ServiceBench;
+import io.runink.support.home.FileKind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class LeakScanTest {
 
@@ -45,7 +48,9 @@ final class LeakScanTest {
         Path logs = Files.createSymbolicLink(bench.home.resolve("logs"), disk);
         Files.createSymbolicLink(bench.directory.resolve("reports"), disk);
 
-        assertThat(PersonalValues.textFiles(bench.context(), List.of("logs"), List.of("reports")))
+        assertThat(
+                        PersonalValues.textFiles(
+                                bench.context(), List.of(FileKind.LOGS), List.of("reports")))
                 .containsExactly(logs.resolve("kernel.log"));
     }
 

@@ -5,6 +5,7 @@ import io.runink.api.barn.Facts;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.node.NodeState;
 import io.runink.api.node.NodeState.Status;
+
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -30,10 +31,13 @@ public final class DeploymentOwner {
         return manager(own, directory, engine, image).equals(node);
     }
 
-    /** Returns whether a node is lost or forgotten, so that another must do its work. */
+    /**
+     * Returns whether a node is lost, forgotten or restricted, so that another must do its work.
+     */
     public static boolean absent(String node, BarnImage image) {
         NodeState known = image.nodes().get(node);
-        return !image.nodes().isEmpty() && (known == null || known.status() == Status.LOST);
+        return !image.nodes().isEmpty()
+                && (known == null || known.status() == Status.LOST || Facts.restricts(node, image));
     }
 
     /** Returns the node that manages work of node {@code own}; that node if no other can. */
@@ -45,7 +49,10 @@ public final class DeploymentOwner {
         }
         Path workspace = Path.of(directory);
         List<NodeState> ready =
-                image.nodes().values().stream().filter(it -> it.status() == Status.READY).toList();
+                image.nodes().values().stream()
+                        .filter(it -> it.status() == Status.READY)
+                        .filter(it -> !Facts.restricts(it.name(), image))
+                        .toList();
         return ready.stream()
                 .filter(it ->
                         anywhere

@@ -8,8 +8,7 @@ import io.runink.api.node.NodeResponder;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunMonitor;
 import io.runink.spi.isolation.Launcher;
-import java.io.IOException;
-import java.time.Clock;
+
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,6 +18,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+import java.io.IOException;
+import java.time.Clock;
 
 /**
  * Makes the server of a cluster node accept runs. A single-command kernel accepts none, but detects
@@ -83,8 +85,21 @@ public final class NodeComponent implements NodeResponder {
     }
 
     @Override
+    public boolean servesRestrictedWorkers() {
+        return true;
+    }
+
+    @Override
     public String topic() {
         return Heartbeat.TOPIC;
+    }
+
+    @Override
+    public byte[] answer(String sender, byte[] question) throws IOException {
+        if (!Heartbeat.parse(question).node().equals(sender)) {
+            throw new IOException("node '" + sender + "' sent the heartbeat of another node");
+        }
+        return answer(question);
     }
 
     @Override

@@ -11,6 +11,10 @@ import io.runink.api.node.NodeLink;
 import io.runink.service.ServiceError;
 import io.runink.service.Services;
 import io.runink.support.AtomicFiles;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +27,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes this home match the cluster's settings. A file records the values that were last applied,
@@ -82,10 +84,24 @@ final class Reconciler {
             draft.retainNodes(members);
         }
         if (known && "true".equals(draft.result().facts().get(SharedSettings.IMPORTED + node))) {
-            draft.importEdits(node, local, applied);
+            draft.importEdits(node, permitted(local, applied), applied);
         } else {
             draft.importHome(node, local, link.others());
         }
+    }
+
+    /**
+     * A restricted worker may not add jars or certificates to the cluster, so they are reverted.
+     */
+    private Map<String, String> permitted(Map<String, String> local, Map<String, String> applied) {
+        Map<String, String> edits = new TreeMap<>(local);
+        for (String key : SettingsDraft.differences(local, applied)) {
+            if ((trust(key) || key.startsWith(HomeSettings.PLUGIN))
+                    && Facts.restricts(barn.node(), barn.image())) {
+                edits.compute(key, (_, _) -> applied.get(key));
+            }
+        }
+        return edits;
     }
 
     private void reportOverrides(SharedSettings shared, Set<String> edited, boolean imported) {

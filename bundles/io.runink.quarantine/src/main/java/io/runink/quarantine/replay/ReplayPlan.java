@@ -19,6 +19,7 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunRequestBuilder;
@@ -35,6 +36,9 @@ import io.runink.service.quarantine.QuarantineService.RepairRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayScope;
 import io.runink.service.quarantine.QuarantineService.RowFilter;
 import io.runink.service.registry.DagRegistry;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,14 +47,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A replay that was verified neither to lose nor to duplicate rows. */
 public final class ReplayPlan {
 
     private final ServiceContext context;
     private final RejectingRun run;
-    private final RepairRequest request;
     private final RowSelection selection;
     private final DagArchive archive;
     private final Bindings bindings;
@@ -68,14 +70,13 @@ public final class ReplayPlan {
      */
     public ReplayPlan(ServiceContext context, RepairRequest request, QueueIndex queues) {
         this.context = context;
-        this.request = request;
 
         Set<String> assigned = Assignments.parse(request.set()).keySet();
         this.run = RepairTarget.run(context, request);
         this.selection = RowSelection.of(request.filter(), run, queues);
         RunOrigin origin = run.run().origin();
         Optional<Dag> rejecting = run.dag();
-        this.archive = archive();
+        this.archive = archive(context, request, run.run());
         this.bindings = bindings();
         this.dag = bindings.effective(archive.dag());
         this.workspace = origin == null ? context.workspace().root() : Path.of(origin.workspace());
@@ -155,31 +156,31 @@ public final class ReplayPlan {
         return new Problem(it.code(), it.type(), it.exit(), it.place(), it.message(), remedy);
     }
 
-    private boolean connected() {
-        return !Bindings.of(run.run()).connections().isEmpty();
+    private static boolean connected(RunRecord run) {
+        return !Bindings.of(run).connections().isEmpty();
     }
 
     /** Binds the request as the original run was. Only a DAG admitted there gets its herd. */
     private RunRequestBuilder builder() {
         RunRequestBuilder builder = RunRequest.builder(archive, workspace);
-        return (connected() ? builder.boundAs(run.run()) : builder)
+        return (connected(run.run()) ? builder.boundAs(run.run()) : builder)
                 .parameters(bindings.parameters());
     }
 
     /** Returns the DAG to replay with. One of another herd would access that herd's data. */
-    private DagArchive archive() {
+    static DagArchive archive(ServiceContext context, RepairRequest request, RunRecord run) {
         if (!request.pipeline().given()) {
-            DagArchive recorded = DagStore.known(context, run.run().dagDigest());
+            DagArchive recorded = DagStore.known(context, run.dagDigest());
             DagStore.rejectInternal(recorded.dag());
             return recorded;
         }
-        RunOrigin origin = run.run().origin();
-        String herd = run.run().herd();
+        RunOrigin origin = run.origin();
+        String herd = run.herd();
         // The connections of the rows are those of their herd, whichever environment is selected.
         DagArchive given =
                 context.need(DagRegistry.class)
                         .admitReplay(
-                                connected() ? context.caller().inHerd(herd) : context.caller(),
+                                connected(run) ? context.caller().inHerd(herd) : context.caller(),
                                 new DagRegistry.ReplayAdmission(request.pipeline(), origin))
                         .archive();
         Set<String> dags = context.barn().image().dags().keySet();

@@ -24,10 +24,12 @@ import io.runink.service.cluster.NodeService.ForgottenNode;
 import io.runink.service.cluster.NodeService.NodeDetail;
 import io.runink.service.cluster.NodeService.NodeList;
 import io.runink.service.cluster.NodeService.NodeName;
+import io.runink.service.cluster.NodeService.WorkerRestriction;
 import io.runink.service.cluster.RuntimeService;
 import io.runink.service.cluster.RuntimeService.RuntimeList;
 import io.runink.web.operation.Operation;
 import io.runink.web.operation.Resource;
+
 import java.util.List;
 
 /** Operations on nodes, engines, runtimes and the Barn. */
@@ -62,6 +64,16 @@ final class ClusterRoutes {
                                     NodeService::forget,
                                     NodeName.class,
                                     ForgottenNode.class),
+                    NODES.put(
+                                    "worker-restriction",
+                                    "restrictWorkers",
+                                    "Restrict workers to their runs")
+                            .calls(
+                                    NODE_WRITE,
+                                    NodeService::restrictWorkers,
+                                    WorkerRestriction.class),
+                    NODES.delete("worker-restriction", "trustWorkers", "Trust workers again")
+                            .calls(NODE_WRITE, NodeService::trustWorkers, WorkerRestriction.class),
                     BARN.post("join-tokens", "createJoinToken", "Create a token for a new node")
                             .accepts("role", "expires")
                             .calls(

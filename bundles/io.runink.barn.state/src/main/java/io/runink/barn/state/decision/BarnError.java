@@ -71,6 +71,8 @@ public enum BarnError implements ErrorCode {
     JOIN_UNANSWERED("081", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     VOTER_ONLY("082", ErrorType.USER, ExitStatus.REFUSED),
     UNKNOWN_TOKEN("083", ErrorType.USER, ExitStatus.BAD_INPUT),
+    RESTRICTED_WORKER("084", ErrorType.USER, ExitStatus.REFUSED),
+    WORKER_NEEDED("085", ErrorType.USER, ExitStatus.REFUSED),
     STALE_CONTRACT("070", ErrorType.USER, ExitStatus.REFUSED),
     NOT_APPROVED("071", ErrorType.USER, ExitStatus.REFUSED),
     DUPLICATE_WORK("072", ErrorType.USER, ExitStatus.REFUSED);

@@ -4,16 +4,18 @@ import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
+import io.runink.api.barn.Facts;
 import io.runink.api.barn.WorkflowChange;
 import io.runink.api.notice.Notice;
 import io.runink.api.notice.Receiver;
 import io.runink.barn.state.decision.DuplicateWork;
+
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Recognizes the spans of runs, the causes of alerts, reruns and backfills of workflows, exclusive
- * runs, and deployments with an expected revision.
+ * runs, restricted workers, and deployments with an expected revision.
  */
 public final class EleventhFormat {
     private static final Set<Notice.Kind> KINDS =
@@ -33,6 +35,9 @@ public final class EleventhFormat {
             case BarnCommand.EnqueueRun it -> usedBy(it.opened());
             case BarnCommand.PutDeployment it -> it.revision() != null;
             case BarnCommand.ChangeWorkflow(WorkflowChange.Retry it) -> !it.from().isEmpty();
+            case BarnCommand.PutFacts it ->
+                    it.facts().stream()
+                            .anyMatch(fact -> fact.key().equals(Facts.RESTRICTED_WORKERS));
             case BarnCommand.RaiseNotice it -> usedBy(it.notice());
             case BarnCommand.PutReceiver it -> usedBy(it.receiver());
             default -> false;
@@ -44,6 +49,7 @@ public final class EleventhFormat {
             case BarnRecord.RunOpened it -> it.run().span() != null;
             case BarnRecord.RunEnded it -> it.at() != null;
             case BarnRecord.WorkflowPut it -> !it.workflow().launch().backfill().isEmpty();
+            case BarnRecord.FactPut it -> it.key().equals(Facts.RESTRICTED_WORKERS);
             case BarnRecord.NoticePut it -> usedBy(it.notice());
             case BarnRecord.ReceiverPut it -> usedBy(it.receiver());
             default -> false;
@@ -52,7 +58,8 @@ public final class EleventhFormat {
 
     public static boolean usedBy(BarnImage image) {
         Automation state = image.automation();
-        return image.runs().values().stream().anyMatch(it -> it.span() != null)
+        return Facts.restrictsWorkers(image)
+                || image.runs().values().stream().anyMatch(it -> it.span() != null)
                 || state.workflows().values().stream()
                         .anyMatch(it -> !it.launch().backfill().isEmpty())
                 || state.notices().values().stream().anyMatch(EleventhFormat::usedBy)

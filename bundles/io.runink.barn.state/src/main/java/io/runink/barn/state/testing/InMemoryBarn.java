@@ -14,6 +14,7 @@ import io.runink.barn.state.ChangeLog;
 import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
+
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -52,10 +53,20 @@ public final class InMemoryBarn implements Barn {
     }
 
     @Override
-    public synchronized long submit(BarnCommand command) {
+    public long submit(BarnCommand command) {
+        return submit("", command);
+    }
+
+    /** Submits a command as if a worker had forwarded it. */
+    public synchronized long submit(String worker, BarnCommand command) {
         submitted.add(command instanceof BarnCommand.As as ? as.command() : command);
         LogEntry.Item decided =
-                state.decide(new PolicyEnforcement(authorizer, clock), CLIENT, ++sequence, command);
+                state.decide(
+                        new PolicyEnforcement(authorizer, clock),
+                        worker,
+                        CLIENT,
+                        ++sequence,
+                        command);
         append(decided);
         Problem refusal = decided.refusal();
         if (refusal != null) {

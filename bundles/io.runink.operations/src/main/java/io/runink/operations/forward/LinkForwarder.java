@@ -1,0 +1,53 @@
+package io.runink.operations.forward;
+
+import io.runink.api.barn.Barn;
+import io.runink.api.node.ClusterStorage.BackupContents;
+import io.runink.api.node.NodeLink;
+import io.runink.api.secret.Sealer;
+import io.runink.service.Caller;
+import io.runink.service.cluster.ClusterAdmin;
+import io.runink.service.file.AtomicFile;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
+
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+import java.io.IOException;
+
+/** Forwards calls over the cluster port. */
+@Component(service = Forwarder.class)
+public final class LinkForwarder implements Forwarder {
+    private final Barn barn;
+    private final NodeLink link;
+    private final Sealer sealer;
+
+    @Activate
+    public LinkForwarder(@Reference Barn barn, @Reference NodeLink link, @Reference Sealer sealer) {
+        this.barn = barn;
+        this.link = link;
+        this.sealer = sealer;
+    }
+
+    @Override
+    public boolean required() {
+        return !barn.alone() && !sealer.ready() && !link.voters().contains(barn.node());
+    }
+
+    @Override
+    public <Q, R> R forward(ForwardedCall<Q, R> call, Caller caller, Q request) {
+        try (VoterCall voter = VoterCall.open(link)) {
+            return voter.execute(call.name(), caller, request, call.response());
+        }
+    }
+
+    @Override
+    public BackupContents backup(Caller caller, ClusterAdmin.BackupFile request) {
+        try (VoterCall voter = VoterCall.open(link)) {
+            return voter.backup(caller, request);
+        } catch (IOException e) {
+            throw AtomicFile.unwritable(request.file().toString(), e);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.runink.quarantine.replay;
+
+import io.runink.api.dag.DagArchive;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.service.InputFile;
+import io.runink.service.context.DagStore;
+import io.runink.service.context.ServiceContext;
+import io.runink.service.file.AtomicFile;
+import io.runink.service.file.TextFile;
+import io.runink.service.forward.ForwardedCall;
+import io.runink.service.forward.Forwarder;
+import io.runink.service.quarantine.QuarantineService.FixResult;
+import io.runink.service.quarantine.QuarantineService.RepairRequest;
+import io.runink.service.quarantine.QuarantineService.ReplayRequest;
+import io.runink.service.quarantine.QuarantineService.ReplayResult;
+import io.runink.service.quarantine.QuarantineService.SubmittedReplay;
+import io.runink.service.run.RunResult;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Repairs rows on a voting node, because a worker cannot encrypt the corrections. */
+public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
+
+    /** Returns the repair of a worker; empty if this node can repair rows itself. */
+    public static Optional<ForwardedRepair> ifRequired(ServiceContext context) {
+        return Optional.of(context.need(Forwarder.class))
+                .filter(Forwarder::required)
+                .map(it -> new ForwardedRepair(context, it));
+    }
+
+    public FixResult fix(RepairRequest request) {
+        ForwardedCall.Fixed fixed = forward(ForwardedCall.FIX, request, null);
+        FixResult it = fixed.result();
+        return new FixResult(
+                it.run(),
+                it.rows(),
+                it.pass(),
+                it.rejected(),
+                it.byRule(),
+                it.first(),
+                it.anew(),
+                it.outputs(),
+                it.status(),
+                it.problems(),
+                fixed.warnings());
+    }
+
+    public ReplayResult replay(ReplayRequest request) {
+        ForwardedCall.Replayed replayed =
+                forward(ForwardedCall.REPLAY, request.repair(), request.maxWait());
+        return new ReplayResult(RunResult.of(replayed.report()), replayed.scope());
+    }
+
+    public SubmittedReplay submit(ReplayRequest request) {
+        ForwardedCall.Submitted submitted =
+                forward(ForwardedCall.SUBMIT_REPLAY, request.repair(), request.maxWait());
+        return new SubmittedReplay(submitted.run(), RunStatus.PENDING.text(), submitted.scope());
+    }
+
+    /** Replaces the files of a request, which the voting node cannot read. */
+    private <R> R forward(
+            ForwardedCall<ForwardedCall.Repair, R> call,
+            RepairRequest request,
+            @Nullable Duration wait) {
+        RunRecord run = RepairTarget.run(context, request).run();
+        InputFile file = request.correctionsFile();
+        return forwarder.forward(
+                call,
+                context.caller(),
+                new ForwardedCall.Repair(
+                        run.run(),
+                        request.filter(),
+                        request.set(),
+                        file == null
+                                ? request.corrections()
+                                : List.of(TextFile.read(file.path(), file.name())),
+                        request.unchanged(),
+                        request.overwriteNewer(),
+                        request.pipeline().given()
+                                ? publish(ReplayPlan.archive(context, request, run))
+                                : "",
+                        wait));
+    }
+
+    private String publish(DagArchive archive) {
+        try {
+            new DagStore(context.kernel().home()).put(archive);
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(archive.jar().toString(), e);
+        }
+        DagStore.publish(context, archive.dag(), archive.digest());
+        return archive.digest();
+    }
+}
