@@ -14,6 +14,7 @@
     <module>io.runink.json</module>
     <module>io.runink.posix</module>
     <module>io.runink.support</module>
+    <module>io.runink.servicekit</module>
     <module>io.runink.relational</module>
     <module>io.runink.cel</module>
     <module>io.runink.spill</module>

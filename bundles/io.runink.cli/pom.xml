@@ -41,7 +41,12 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
-      <artifactId>io.runink.service</artifactId>
+      <artifactId>io.runink.servicekit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.servicekit</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

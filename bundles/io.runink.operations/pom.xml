@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.servicekit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.ledger</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -40,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
-      <artifactId>io.runink.service</artifactId>
+      <artifactId>io.runink.servicekit</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

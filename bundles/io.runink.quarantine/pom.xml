@@ -25,6 +25,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.servicekit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
       <scope>provided</scope>
@@ -35,7 +40,7 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
-      <artifactId>io.runink.service</artifactId>
+      <artifactId>io.runink.servicekit</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.servicekit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.json</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -51,7 +56,7 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
-      <artifactId>io.runink.service</artifactId>
+      <artifactId>io.runink.servicekit</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -134,6 +134,11 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.servicekit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.support</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -3,7 +3,6 @@ package io.runink.lineage;
 import io.runink.api.dag.Dag;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
-
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;

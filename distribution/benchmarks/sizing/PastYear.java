@@ -5,7 +5,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.compile.archive.DagArchiveReader;
 import io.runink.json.Json;
 import io.runink.lineage.PastLineage;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

@@ -136,6 +136,7 @@
         <include>io.runink:io.runink.duckdb</include>
         <include>io.runink:io.runink.ledger</include>
         <include>io.runink:io.runink.service</include>
+        <include>io.runink:io.runink.servicekit</include>
         <include>io.runink:io.runink.support</include>
         <include>io.runink:io.runink.relational</include>
         <include>io.runink:io.runink.registry</include>

@@ -13,13 +13,6 @@ import io.runink.barn.ratis.RatisFailures;
 import io.runink.barn.state.Snapshot;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
-
-import org.apache.ratis.server.DivisionInfo;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +22,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-
 import javax.net.ssl.X509ExtendedKeyManager;
+import org.apache.ratis.server.DivisionInfo;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Cluster administration commands for operators. */
 @Component(service = BarnCluster.class)

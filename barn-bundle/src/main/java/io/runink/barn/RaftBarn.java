@@ -32,12 +32,6 @@ import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
-
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.exceptions.StateMachineException;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,8 +41,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-
 import javax.net.ssl.X509ExtendedKeyManager;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
 
 /** The open, Raft-backed Barn of one home. */
 final class RaftBarn implements Barn, AutoCloseable {

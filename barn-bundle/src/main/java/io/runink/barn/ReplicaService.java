@@ -9,17 +9,15 @@ import io.runink.barn.cluster.Membership;
 import io.runink.barn.replica.BarnAccess;
 import io.runink.barn.replica.ClusterReplica;
 import io.runink.barn.replica.StandaloneReplica;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Deactivate;
-import org.osgi.service.component.annotations.Reference;
-
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 
 /**
  * Provides the replica at once. A standalone home starts no thread and never waits for the Barn.

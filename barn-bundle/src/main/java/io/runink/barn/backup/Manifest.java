@@ -2,7 +2,6 @@ package io.runink.barn.backup;
 
 import io.runink.api.node.ClusterStorage.BackupContents;
 import io.runink.support.home.FileKind;
-
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -12,9 +12,6 @@ import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
-
-import org.jspecify.annotations.Nullable;
-
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Group commit: commands that arrive while a batch is in flight form the next batch. The leader

@@ -11,11 +11,6 @@ import io.runink.barn.replica.BarnAccess;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.ledger.SigningKey;
 import io.runink.support.AtomicFiles;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The key that signs a cluster's evidence: the first key of a voting node to be recorded as a fact.

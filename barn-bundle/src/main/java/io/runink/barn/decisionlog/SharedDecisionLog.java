@@ -12,7 +12,6 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.json.Json;
 import io.runink.ledger.Dsse;
 import io.runink.ledger.SigningKey;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

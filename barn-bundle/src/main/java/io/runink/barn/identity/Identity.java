@@ -15,16 +15,14 @@ import io.runink.barn.cluster.Membership;
 import io.runink.barn.cluster.RenewingKeyManager;
 import io.runink.barn.cluster.Roster;
 import io.runink.barn.state.decision.BarnError;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Maintains a running node's identity: it lists its key, renews its certificate, and keeps its

@@ -7,9 +7,6 @@ import io.runink.api.barn.Facts;
 import io.runink.barn.cluster.Roster;
 import io.runink.barn.decisionlog.SharedDecisionLog;
 import io.runink.json.Json;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that list a cluster's nodes and join tokens. Their keys contain the cluster ID, so a

@@ -11,7 +11,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.barn.cluster.Roster;
 import io.runink.barn.replica.ReplicatedPaths;
 import io.runink.barn.state.decision.BarnError;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

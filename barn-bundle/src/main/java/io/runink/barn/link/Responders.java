@@ -1,7 +1,6 @@
 package io.runink.barn.link;
 
 import io.runink.api.node.NodeResponder;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -4,11 +4,6 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -36,6 +31,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Copies blobs between nodes in chunks, and handles the requests of other nodes. */
 final class BlobTransfer implements NodeResponder {

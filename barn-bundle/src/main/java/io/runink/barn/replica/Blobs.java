@@ -3,7 +3,6 @@ package io.runink.barn.replica;
 import io.runink.posix.Ownership;
 import io.runink.support.Sha256;
 import io.runink.support.home.FileKind;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

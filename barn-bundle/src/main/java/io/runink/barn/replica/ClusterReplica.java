@@ -10,7 +10,6 @@ import io.runink.api.node.NodeResponder;
 import io.runink.barn.replica.Publisher.Owner;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

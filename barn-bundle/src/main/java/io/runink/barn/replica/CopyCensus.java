@@ -6,7 +6,6 @@ import io.runink.api.node.ClusterStorage.NodeCopies;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.support.Sha256;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

@@ -5,9 +5,6 @@ import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Records local changes in the index, after a majority of the voting nodes has their contents. */
 final class Publisher {

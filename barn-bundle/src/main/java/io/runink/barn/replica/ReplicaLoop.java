@@ -7,10 +7,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.barn.replica.Publisher.Owner;
 import io.runink.barn.state.decision.BarnError;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +21,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The replica's background work. One thread copies files to this node. Another enables replication,

@@ -1,7 +1,6 @@
 package io.runink.barn.replica;
 
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.runink.barn.replica;
 
 import io.runink.api.node.HomeReplica;
-
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;

@@ -10,13 +10,12 @@ import io.runink.audit.golden.TestResults;
 import io.runink.service.Caller;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ProgressListener;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -2,9 +2,9 @@ package io.runink.audit;
 
 import io.runink.audit.check.WorkspaceChecker;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.workspace.WorkspaceCheck;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

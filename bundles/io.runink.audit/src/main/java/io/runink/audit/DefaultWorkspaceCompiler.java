@@ -2,8 +2,8 @@ package io.runink.audit;
 
 import io.runink.audit.check.WorkspaceCompilation;
 import io.runink.service.Caller;
-import io.runink.service.Services;
 import io.runink.service.workspace.WorkspaceCompiler;
+import io.runink.servicekit.Services;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

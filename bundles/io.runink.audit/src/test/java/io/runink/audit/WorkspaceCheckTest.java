@@ -20,9 +20,6 @@ import io.runink.api.synth.Golden;
 import io.runink.service.Caller;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.testing.Samples;
-import io.runink.service.testing.ServiceBench;
 import io.runink.service.workspace.WorkspaceCheck;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCheck.CheckReport;
@@ -30,7 +27,10 @@ import io.runink.service.workspace.WorkspaceCheck.CheckRequest;
 import io.runink.service.workspace.WorkspaceCheck.CheckResult;
 import io.runink.service.workspace.WorkspaceCheck.CheckStatus;
 import io.runink.service.workspace.WorkspaceCheck.EarlierContracts;
-import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.file.WorkspaceSearch;
+import io.runink.servicekit.testing.Samples;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ final class WorkspaceCheckTest {
         write("features/out/a.dsl", "", "out/a.dsl", "", ".git/a.dsl", "", "tests/a.feature", "");
         write("demo/.runink/x", "", "demo/a.dsl", "", "drafts/.runiignore", "", "drafts/a.dsl", "");
 
-        assertThat(WorkspaceFiles.find(bench.directory).scenarios())
+        assertThat(WorkspaceSearch.find(bench.directory).scenarios())
                 .containsExactly("features/out/a.dsl");
     }
 

@@ -7,7 +7,7 @@ import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.cli.console.Console;
 import io.runink.cli.remote.RemoteCommand;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;

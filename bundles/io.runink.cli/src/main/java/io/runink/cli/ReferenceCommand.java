@@ -10,7 +10,7 @@ import io.runink.api.scenario.ScenarioStyle;
 import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.cli.console.Console;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.runink.cli.console.Console;
 import io.runink.cli.console.EscapingWriter;
 import io.runink.cli.console.NumberFormatter;
 import io.runink.json.Json;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

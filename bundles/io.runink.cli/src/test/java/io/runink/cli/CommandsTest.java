@@ -10,7 +10,7 @@ import io.runink.api.herd.IsolationLevel;
 import io.runink.api.node.SettingsReplica;
 import io.runink.api.run.RunRequest;
 import io.runink.json.ContractHash;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -348,7 +348,8 @@ final class CommandsTest {
         assertThat(result.status()).isEqualTo(70);
         assertThat(result.err())
                 .startsWith(
-                        "RNK-CLI-070: internal error: the command failed with 'IllegalStateException'")
+                        "RNK-CLI-070: internal error: the command failed with"
+                                + " 'IllegalStateException'")
                 .doesNotContain("row value 42", "\tat ");
     }
 

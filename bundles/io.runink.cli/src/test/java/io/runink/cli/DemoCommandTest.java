@@ -9,7 +9,7 @@ import io.runink.api.run.RunRequest;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.EscapingWriter;
 import io.runink.cli.console.NumberFormatter;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

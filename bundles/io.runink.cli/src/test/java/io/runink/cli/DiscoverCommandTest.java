@@ -10,7 +10,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
 import io.runink.api.herd.IsolationLevel;
-import io.runink.service.testing.FakePlugins;
+import io.runink.servicekit.testing.FakePlugins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

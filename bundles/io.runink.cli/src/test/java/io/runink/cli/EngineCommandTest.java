@@ -24,7 +24,7 @@ import io.runink.cli.CliFixture.Result;
 import io.runink.cli.command.Session;
 import io.runink.service.cluster.EngineService;
 import io.runink.service.cluster.EngineService.Workload;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.service.testing.FakeRuns;
+import io.runink.servicekit.testing.FakeRuns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -8,7 +8,6 @@ import io.runink.control.error.ControlError;
 import io.runink.support.Sha256;
 import io.runink.support.home.DagFiles;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

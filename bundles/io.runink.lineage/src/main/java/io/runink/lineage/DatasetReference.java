@@ -2,11 +2,11 @@ package io.runink.lineage;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.lineage.DatasetName;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.Trace.Place;
 import io.runink.service.lineage.TraceError;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,22 +5,20 @@ import io.runink.lineage.catalog.PipelineDatasets;
 import io.runink.lineage.catalog.PipelineState;
 import io.runink.service.Caller;
 import io.runink.service.Page;
-import io.runink.service.Services;
 import io.runink.service.catalog.PipelineCatalog;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.TraceError;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Answers from an index of the run history, so its cost does not grow with the number of runs. */
 @Component(service = PipelineCatalog.class)

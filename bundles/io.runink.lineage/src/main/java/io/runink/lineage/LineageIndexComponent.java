@@ -8,17 +8,15 @@ import io.runink.api.plugin.Plugins;
 import io.runink.json.Json;
 import io.runink.lineage.index.RunIndex;
 import io.runink.support.home.FileKind;
-
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 
 /** Serves lineage queries from the events stored in the home. */
 @Component(service = LineageIndex.class)

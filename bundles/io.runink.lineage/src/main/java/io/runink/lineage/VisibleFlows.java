@@ -6,13 +6,10 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.lineage.catalog.PipelineState;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The data flows that the caller may see. */
 record VisibleFlows(ServiceContext context) {

@@ -26,17 +26,11 @@ import io.runink.service.catalog.PipelineCatalog.Pipeline;
 import io.runink.service.catalog.PipelineCatalog.PipelineDetail;
 import io.runink.service.catalog.PipelineCatalog.PipelineList;
 import io.runink.service.catalog.PipelineCatalog.PipelineRunCounts;
-import io.runink.service.context.DagStore;
 import io.runink.service.lineage.TraceError;
 import io.runink.service.run.RunSummary;
-import io.runink.service.testing.Samples;
-import io.runink.service.testing.ServiceBench;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.testing.Samples;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +39,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class PipelineCatalogTest {
 

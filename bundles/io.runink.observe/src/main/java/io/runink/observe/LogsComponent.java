@@ -3,7 +3,7 @@ package io.runink.observe;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
 import io.runink.support.home.FileKind;
-
+import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.ops4j.pax.logging.PaxContext;
 import org.ops4j.pax.logging.PaxLogger;
@@ -21,8 +21,6 @@ import org.osgi.service.log.Logger;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
-
-import java.time.InstantSource;
 
 /**
  * The logging backend for pax-logging-api. Once it is registered, the SLF4J, JUL and OSGi loggers

@@ -16,26 +16,24 @@ import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
 import io.runink.service.alert.Alert;
 import io.runink.service.alert.AlertService;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.forward.Forwarder;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.run.RunSummary;
-
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.Forwarder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Manages alerts and receivers. The Barn filters them and authorizes each change. */
 @Component(service = AlertService.class)

@@ -2,9 +2,9 @@ package io.runink.operations;
 
 import io.runink.operations.gateway.BarnSubscription;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.gateway.ChangeFeed;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -7,21 +7,16 @@ import io.runink.api.barn.BarnCluster;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.ClusterStorage;
 import io.runink.api.node.ClusterStorage.BackupContents;
-import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
 import io.runink.service.cluster.ClusterAdmin;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.forward.Forwarder;
 import io.runink.service.provenance.ErasureLog;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.AccessControl;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.forward.Forwarder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +26,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Authorizes the operations of {@link BarnCluster}. */
 @Component(service = ClusterAdmin.class)

@@ -7,24 +7,18 @@ import io.runink.ledger.Checkpoint;
 import io.runink.ledger.Export;
 import io.runink.ledger.Verifier;
 import io.runink.ledger.VerifyingKey;
-import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
 import io.runink.service.access.DecisionEntry;
 import io.runink.service.access.DecisionLogService;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.forward.Forwarder;
-
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.AccessControl;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.Forwarder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +26,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Reads, exports and verifies the decision log. */
 @Component(service = DecisionLogService.class)

@@ -19,13 +19,13 @@ import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.herd.HerdService;
 import io.runink.service.registry.ContractVersion;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public final class DefaultHerdService implements HerdService {
         context.require(Action.HERD_WRITE, Policy.ALL);
         String name = request.herd();
         HerdNames.require(name);
-        if (context.need(Barn.class).image().herds().containsKey(name)) {
+        if (context.platformBarn().image().herds().containsKey(name)) {
             throw ServiceError.WRONG_USAGE.exception(
                     "herd '" + name + "' already exists", "choose another name");
         }
@@ -130,7 +130,7 @@ public final class DefaultHerdService implements HerdService {
         String text = TextFile.read(file, name);
         Herd defined = context.value(context.need(HerdReader.class).read(name, text));
         // A herd file does not contain the environment, so applying it must not remove that.
-        Herd known = context.need(Barn.class).image().herds().get(defined.name());
+        Herd known = context.platformBarn().image().herds().get(defined.name());
         Herd herd = known == null ? defined : defined.in(known.environment());
         context.barn().submit(new BarnCommand.PutHerd(herd));
         return HerdSummary.of(herd);

@@ -10,21 +10,19 @@ import io.runink.api.barn.Facts;
 import io.runink.api.node.NodeState;
 import io.runink.operations.node.NodeRuns;
 import io.runink.operations.node.NodeSummaries;
-import io.runink.service.AccessControl;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
 import io.runink.service.cluster.NodeService;
-import io.runink.service.context.ServiceContext;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.AccessControl;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Reads nodes from the unfiltered Barn, and hides the IDs of runs that the caller may not see. */
 @Component(service = NodeService.class)

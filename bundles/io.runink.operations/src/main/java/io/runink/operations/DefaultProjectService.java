@@ -4,11 +4,11 @@ import io.runink.api.access.Action;
 import io.runink.operations.deploy.ProjectApply;
 import io.runink.operations.deploy.ProjectRollback;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ProjectService;
 import io.runink.service.herd.HerdNames;
-import io.runink.service.plan.ProjectBundle;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.BundleFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -36,7 +36,7 @@ public final class DefaultProjectService implements ProjectService {
         return apply(
                 caller,
                 new ApplyRequest(
-                        ProjectBundle.read(request.file()), request.revision(), request.prune()));
+                        BundleFile.read(request.file()), request.revision(), request.prune()));
     }
 
     @Override

@@ -24,9 +24,6 @@ import io.runink.operations.run.RunSearch;
 import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.WrittenRows;
 import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunResult;
@@ -34,16 +31,17 @@ import io.runink.service.run.RunService;
 import io.runink.service.run.SubmittedRun;
 import io.runink.service.run.TaskStatus;
 import io.runink.service.workflow.WorkflowService;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Starts, lists, inspects and stops runs, with the rights of the caller. */
 @Component(service = RunService.class)

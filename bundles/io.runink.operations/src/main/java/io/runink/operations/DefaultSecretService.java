@@ -6,21 +6,19 @@ import io.runink.api.secret.SecretStore;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
 import io.runink.service.access.SecretService;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.forward.Forwarder;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.Forwarder;
 import io.runink.spi.contract.Tokens;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Stores secrets in the Barn, which authorizes the changes and filters the reads. */
 @Component(service = SecretService.class)

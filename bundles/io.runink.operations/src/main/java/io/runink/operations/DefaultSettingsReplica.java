@@ -2,7 +2,7 @@ package io.runink.operations;
 
 import io.runink.api.node.SettingsReplica;
 import io.runink.operations.settings.ClusterSettings;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

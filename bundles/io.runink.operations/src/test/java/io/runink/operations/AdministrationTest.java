@@ -36,7 +36,7 @@ import io.runink.service.plugin.ConfigService;
 import io.runink.service.plugin.ConfigService.ChangeSetting;
 import io.runink.service.plugin.PluginService;
 import io.runink.service.plugin.PluginService.PluginName;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;

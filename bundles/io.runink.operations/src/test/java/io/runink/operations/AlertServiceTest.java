@@ -11,7 +11,7 @@ import io.runink.service.Caller;
 import io.runink.service.alert.AlertService;
 import io.runink.service.alert.AlertService.ReceiverName;
 import io.runink.service.alert.AlertService.ReceiverRequest;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

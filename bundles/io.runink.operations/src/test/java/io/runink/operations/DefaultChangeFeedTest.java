@@ -6,7 +6,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.herd.Herd;
 import io.runink.service.gateway.ChangeFeed;
 import io.runink.service.gateway.ChangeFeed.ChangeEvent;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

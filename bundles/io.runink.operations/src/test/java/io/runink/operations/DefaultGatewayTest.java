@@ -13,7 +13,7 @@ import io.runink.api.herd.Herd;
 import io.runink.service.Caller;
 import io.runink.service.gateway.Gateway;
 import io.runink.service.gateway.Gateway.UploadPermission;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

@@ -3,10 +3,9 @@ package io.runink.preview;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.DatasetLocation;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -30,8 +29,7 @@ record DatabaseUri(
         String written = location.uri().replaceFirst("(?<=[^/:])/+$", "");
         Optional<ConnectorDescriptor> connector =
                 DatasetUri.parse(written)
-                        .flatMap(it ->
-                                context.need(Plugins.class).descriptor(it.scheme(), direction))
+                        .flatMap(it -> context.plugins().descriptor(it.scheme(), direction))
                         .filter(it -> it.remote() && it.description().form().endsWith("TABLE"));
         if (connector.isEmpty()
                 || !(ResolvedDataset.of(written, location.options(), context)

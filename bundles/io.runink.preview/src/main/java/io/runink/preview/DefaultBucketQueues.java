@@ -1,7 +1,6 @@
 package io.runink.preview;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.herd.Connection;
@@ -15,19 +14,14 @@ import io.runink.api.run.RunStatus;
 import io.runink.posix.Ownership;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.support.home.FileKind;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,6 +39,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Accesses dead-letter queues in buckets with generated pipelines. */
 @Component(service = BucketQueues.class)
@@ -212,7 +209,7 @@ public final class DefaultBucketQueues implements BucketQueues {
 
     /** Prefers the queue's own connection, unless it has been renamed or moved since. */
     private static String connected(ServiceContext context, RunRecord run, String uri) {
-        Herd herd = context.need(Barn.class).image().herds().get(run.herd());
+        Herd herd = context.platformBarn().image().herds().get(run.herd());
         String own = connection(context, run);
         Map<String, Connection> current = herd == null ? Map.of() : herd.connections();
         return current.entrySet().stream()

@@ -2,12 +2,12 @@ package io.runink.preview;
 
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.DatasetLocation;
 import io.runink.service.preview.DatasetPreview;
 import io.runink.service.preview.DatasetProfile;
 import io.runink.service.preview.DatasetRows;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.runink.preview;
 
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowScan;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;

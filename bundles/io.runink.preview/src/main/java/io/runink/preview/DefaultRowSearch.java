@@ -10,18 +10,13 @@ import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowPosition;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,6 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Searches a source with a generated pipeline, and reads the positions from its row index. */
 @Component(service = RowSearch.class)

@@ -2,9 +2,8 @@ package io.runink.preview;
 
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
-import io.runink.api.plugin.Plugins;
 import io.runink.service.Workspace;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class FileOptions {
             Map<String, List<String>> options,
             BinaryOperator<String> name) {
         Map<String, List<String>> renamed = new TreeMap<>(options);
-        context.need(Plugins.class).descriptor(scheme, "source").stream()
+        context.plugins().descriptor(scheme, "source").stream()
                 .map(ConnectorDescriptor::sourceOptions)
                 .flatMap(List::stream)
                 .filter(it -> it.type() == FormatOption.Type.FILE)

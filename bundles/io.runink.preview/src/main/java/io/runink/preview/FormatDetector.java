@@ -109,7 +109,7 @@ final class FormatDetector {
     }
 
     private boolean supports(String option) {
-        Plugins plugins = pipeline.context.need(Plugins.class);
+        Plugins plugins = pipeline.context.plugins();
         return Stream.of(address.scheme(), address.format())
                 .flatMap(it -> plugins.descriptor(it, "source").stream())
                 .flatMap(it -> it.sourceOptions().stream())

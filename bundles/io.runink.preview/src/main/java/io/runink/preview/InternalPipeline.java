@@ -10,10 +10,9 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.preview.scenario.ScenarioTags;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

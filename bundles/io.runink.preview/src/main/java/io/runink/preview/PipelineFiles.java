@@ -7,13 +7,12 @@ import io.runink.api.contract.ContractFormats.Notation;
 import io.runink.api.contract.ContractReader;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Outcome;
-import io.runink.api.plugin.Plugins;
 import io.runink.preview.scenario.OutputDirectories;
 import io.runink.preview.scenario.PseudonymSecret;
 import io.runink.preview.scenario.ScenarioTags;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,9 +95,7 @@ final class PipelineFiles {
     void writeScenario(String herd) {
         boolean written =
                 address instanceof ResolvedDataset.InFile
-                        && context.need(Plugins.class)
-                                .descriptor(address.scheme(), "sink")
-                                .isPresent();
+                        && context.plugins().descriptor(address.scheme(), "sink").isPresent();
         String scheme = written ? address.scheme() : "json";
         Optional<Contract> read = read(context, proposal, contract(), context.workspace().root());
         List<String> masked = read.map(ScenarioTags::masked).orElse(List.of());

@@ -6,11 +6,10 @@ import io.runink.api.dag.RemoteUri;
 import io.runink.api.herd.Herd;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FileFormats;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ sealed interface ResolvedDataset {
                     "write its rows to a file with a scenario, and specify that file");
         }
         Optional<ConnectorDescriptor> connector =
-                context.need(Plugins.class)
+                context.plugins()
                         .descriptor(uri.get().scheme(), "source")
                         .filter(ConnectorDescriptor::remote);
         if (DatasetUri.connection(written).isPresent()) {

@@ -1,6 +1,5 @@
 package io.runink.preview;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
@@ -16,10 +15,10 @@ import io.runink.api.herd.Connection;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.plugin.FileFormats;
 import io.runink.api.run.Bindings;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
 import io.runink.service.herd.HerdService;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
 import io.runink.spi.connector.ColumnNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +119,7 @@ final class SensitiveColumns {
      */
     private List<Map<String, Connection>> environments() {
         List<Map<String, Connection>> all = new ArrayList<>();
-        context.need(Barn.class).image().herds().values().forEach(it -> all.add(it.connections()));
+        context.platformBarn().image().herds().values().forEach(it -> all.add(it.connections()));
         if (context.workspace().local()) {
             for (String name : EnvironmentFile.names(context.workspace().root())) {
                 all.add(

@@ -1,22 +1,16 @@
 package io.runink.provenance;
 
 import io.runink.json.Json;
-import io.runink.service.Services;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.LostRows;
 import io.runink.service.provenance.Removal;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.Sha256;
 import io.runink.support.erasure.DigestKey;
 import io.runink.support.erasure.ErasedKeys;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Stores each erasure as a JSON file in the home, which a cluster replicates. */
 @Component(service = ErasureLog.class)

@@ -7,12 +7,11 @@ import io.runink.provenance.row.RowExplainer;
 import io.runink.provenance.row.RowLocation;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.RowProvenance;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -20,22 +20,20 @@ import io.runink.quarantine.replay.ReplayDryRun;
 import io.runink.quarantine.replay.ReplayPlan;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunResult;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Finds the run among those that the caller may read, and delegates. */
 @Component(service = {QuarantineService.class, KeyTracking.class})

@@ -2,12 +2,11 @@ package io.runink.registry;
 
 import io.runink.registry.contract.ContractStore;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.herd.HerdService;
 import io.runink.service.workspace.HomeContracts;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -9,13 +9,14 @@ import io.runink.registry.plan.ProjectState;
 import io.runink.registry.plan.RedirectedDeployments;
 import io.runink.registry.plan.RollbackAdmission;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectPlan;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.BundleFile;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -56,7 +57,7 @@ public final class DefaultPlanService implements PlanService {
     public ProjectPlan planFile(Caller caller, PlanUpload request) {
         // The herd is known only after the upload has been read.
         new ServiceContext(services, caller).requireSomewhere(Action.CONTRACT_READ);
-        ProjectBundle bundle = ProjectBundle.read(request.file());
+        ProjectBundle bundle = BundleFile.read(request.file());
         return plan(
                 caller,
                 new PlanRequest(bundle, request.tried(), request.propose(), request.prune()));

@@ -19,7 +19,7 @@ import io.runink.barn.state.FormatVersion;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.json.ContractHash;
 import io.runink.service.registry.ContractRegistry.ContractRef;
-import io.runink.service.testing.FakeReplica;
+import io.runink.servicekit.testing.FakeReplica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.runink.api.parameter.Parameter;
 import io.runink.api.run.RunOrigin;
 import io.runink.service.preview.ArrivedData;
 import io.runink.service.registry.ContractRegistry;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -21,7 +21,7 @@ import io.runink.service.registry.ContractRegistry.ContractRef;
 import io.runink.service.registry.ContractVersion;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.PipelineSource;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,14 +5,12 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Provides the run catalog through the interface that plugins use. */
 @Component(service = RunHistory.class)

@@ -8,15 +8,14 @@ import io.runink.api.run.RunReport;
 import io.runink.retention.Owners.Owner;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
-import io.runink.service.history.RunGroup;
 import io.runink.service.preview.BucketQueues;
+import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
 import io.runink.support.AtomicFiles;
 import io.runink.support.run.KeyTracking;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,10 +4,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.RetentionError;
 import io.runink.support.home.FileKind;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -21,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The files in a home that accumulate with each run. */
 final class HomeFiles {

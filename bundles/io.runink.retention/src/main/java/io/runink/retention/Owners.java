@@ -6,7 +6,6 @@ import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -11,7 +11,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.workflow.Workflow;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.support.home.FileKind;
-
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;

@@ -5,9 +5,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.RetentionError;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the records of finished runs, one per line, in a file per day. Runs whose IDs start with

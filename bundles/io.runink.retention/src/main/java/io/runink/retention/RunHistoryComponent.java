@@ -5,7 +5,6 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.support.home.FileKind;
-
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;

@@ -6,7 +6,6 @@ import io.runink.json.Json;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
-
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -8,11 +8,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.IndexedCatalog;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,6 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the retention limits when the Barn becomes available, when they change, and periodically.

@@ -3,12 +3,10 @@ package io.runink.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.retention.RetentionLimits.Stored;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class RetentionLimitsTest {
 

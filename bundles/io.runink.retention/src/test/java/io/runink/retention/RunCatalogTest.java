@@ -9,17 +9,11 @@ import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
-import io.runink.service.history.RunGroup;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
-import io.runink.service.testing.FakeCatalog;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.testing.FakeCatalog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +34,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the catalog with a list, while the history changes in every way that it can. */
 final class RunCatalogTest {

@@ -1,9 +1,8 @@
 package io.runink.retention;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static java.util.Objects.requireNonNull;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.node.HomeReplica;
@@ -14,11 +13,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +23,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class RunHistoryTest {
 

@@ -6,8 +6,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
-import io.runink.service.testing.Samples;
-
+import io.runink.servicekit.testing.Samples;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -5,11 +5,11 @@ import io.runink.api.barn.Barn;
 import io.runink.api.error.RuninkException;
 import io.runink.service.Caller;
 import io.runink.service.PageRequest;
-import io.runink.service.Services;
 import io.runink.service.alert.AlertService;
 import io.runink.service.cluster.NodeService;
 import io.runink.service.deploy.DeploymentService;
 import io.runink.service.workflow.WorkflowService;
+import io.runink.servicekit.Services;
 import java.util.stream.Stream;
 
 /** Lists the names of the objects that console commands accept, for completion. */

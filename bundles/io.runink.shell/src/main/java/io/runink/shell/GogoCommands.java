@@ -3,7 +3,7 @@ package io.runink.shell;
 import io.runink.api.command.CommandLine;
 import io.runink.api.command.Invocation;
 import io.runink.api.command.KernelInfo;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.web.SignIn;
 import io.runink.api.web.WebServer;
 import io.runink.api.web.WebSettings;
-import io.runink.service.Services;
 import io.runink.service.gateway.Gateway;
+import io.runink.servicekit.Services;
 import io.runink.support.home.FileKind;
 import io.runink.web.api.Api;
 import io.runink.web.http.AccessLog;
@@ -15,7 +15,14 @@ import io.runink.web.http.Certificates;
 import io.runink.web.http.HttpServer;
 import io.runink.web.routes.Operations;
 import io.runink.web.site.SignInPages;
-
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -26,16 +33,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.util.Optional;
-
-import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
  * Runs the HTTP server. Without {@code WebSettings}, no class of this bundle is loaded. The server

@@ -5,7 +5,7 @@ import io.runink.api.command.Invocation;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.web.WebSettings;
 import io.runink.service.gateway.ChangeFeed;
-import io.runink.service.testing.FakeServices;
+import io.runink.servicekit.testing.FakeServices;
 import io.runink.web.api.Api;
 import io.runink.web.http.AccessLog;
 import io.runink.web.http.HttpServer;

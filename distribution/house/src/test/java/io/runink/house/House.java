@@ -41,7 +41,8 @@ final class House {
                     "io.runink.support",
                     "io.runink.relational",
                     "io.runink.tck",
-                    "io.runink.service");
+                    "io.runink.service",
+                    "io.runink.servicekit");
 
     private static final Map<String, Path> JARS = find();
 

@@ -5,19 +5,16 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Adapters parse and render; services authorize and decide. */
 final class ServiceLayerTest {
@@ -28,6 +25,7 @@ final class ServiceLayerTest {
 
     private static final String[] SERVICES = {
         "io.runink.service..",
+        "io.runink.servicekit..",
         "io.runink.registry..",
         "io.runink.preview..",
         "io.runink.quarantine..",
@@ -59,7 +57,7 @@ final class ServiceLayerTest {
                 .haveNameMatching(PRIVILEGED)
                 .orShould()
                 .dependOnClassesThat()
-                .resideInAPackage("io.runink.service.context..")
+                .resideInAPackage("io.runink.servicekit.context..")
                 .check(House.all());
     }
 
@@ -100,6 +98,17 @@ final class ServiceLayerTest {
                 .haveSimpleNameNotContaining("Command")
                 .should()
                 .callMethodWhere(target(owner(simpleName("CommandLine"))))
+                .check(House.all());
+    }
+
+    @Test
+    void theDeclarationsOfServicesAccessNoFiles() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.runink.service..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("java\\.(io\\.File\\w*|nio\\.file\\.Files|nio\\.channels\\..*)")
                 .check(House.all());
     }
 

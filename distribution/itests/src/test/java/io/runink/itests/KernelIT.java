@@ -135,7 +135,10 @@ public class KernelIT {
                         .map(it -> ((String[]) it.getProperty(Constants.OBJECTCLASS))[0])
                         .toList();
         Bundle api =
-                context.getAllServiceReferences("io.runink.service.Services", null)[0].getBundle();
+                Arrays.stream(context.getBundles())
+                        .filter(it -> "io.runink.service".equals(it.getSymbolicName()))
+                        .findFirst()
+                        .orElseThrow();
 
         assertTrue(types.toString(), types.size() > 15);
         for (String type : types) {

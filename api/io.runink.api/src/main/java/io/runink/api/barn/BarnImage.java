@@ -15,7 +15,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskState;
 import io.runink.api.workflow.Workflow;
-
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,14 +1,12 @@
 package io.runink.api.barn;
 
 import io.runink.api.error.RuninkException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Small values that all nodes of a cluster share, stored in the Barn by key. The Raft log cannot be

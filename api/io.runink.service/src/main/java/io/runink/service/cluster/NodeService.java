@@ -1,15 +1,12 @@
 package io.runink.service.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-
 import io.runink.service.Caller;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes and drains the nodes that execute runs. In responses, {@code runs} are the runs that

@@ -8,11 +8,7 @@ import io.runink.api.herd.Environment;
 import io.runink.api.herd.Herd;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.json.Json;
-import io.runink.service.InputFile;
-import io.runink.service.file.AtomicFile;
 import io.runink.support.Sha256;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,9 +53,6 @@ public record ProjectBundle(
 
     /** The {@code @module} label that specifies the previous name of a scenario. */
     public static final String WAS = "was";
-
-    /** The file is parsed in memory. A typical DAG has 10 KB. */
-    private static final long BYTES_MAX = 64L << 20;
 
     private static final Pattern COMMIT = Pattern.compile("([0-9a-f]{7,64}(-dirty)?)?");
 
@@ -176,26 +168,6 @@ public record ProjectBundle(
             }
         }
         return problems;
-    }
-
-    /** Reads a bundle from JSON. */
-    public static ProjectBundle read(InputFile file) {
-        Optional<ProjectBundle> bundle = Optional.empty();
-        try {
-            if (Files.size(file.path()) <= BYTES_MAX) {
-                bundle =
-                        Optional.ofNullable(
-                                Json.read(Files.readAllBytes(file.path()), ProjectBundle.class));
-            }
-        } catch (IOException e) {
-            throw AtomicFile.unreadable(file.name(), e);
-        } catch (IllegalArgumentException e) {
-            // Reported below.
-        }
-        return bundle.orElseThrow(() ->
-                ChangeError.INVALID.exception(
-                        "'" + file.name() + "' is not a compiled project of at most 64 MiB",
-                        "run 'runi plan' in the workspace, which sends one"));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.runink.service.registry;
 
 import io.runink.service.InputFile;
-import io.runink.service.context.DagStore;
+import io.runink.support.home.DagFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ public record PipelineSource(
 
     /** Interprets an argument that is either a digest or the name of a jar. */
     public static PipelineSource of(InputFile dag, @Nullable CompilationRequest scenario) {
-        return DagStore.isDigest(dag.name())
+        return DagFiles.isDigest(dag.name())
                 ? new PipelineSource(dag.name(), null, scenario)
                 : new PipelineSource("", dag, scenario);
     }

@@ -1,7 +1,6 @@
 package io.runink.service.run;
 
 import io.runink.api.run.RunRecord;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

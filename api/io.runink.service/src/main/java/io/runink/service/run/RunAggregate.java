@@ -1,7 +1,6 @@
 package io.runink.service.run;
 
 import io.runink.api.run.RunRecord;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;

@@ -3,7 +3,6 @@ package io.runink.service.run;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
-
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

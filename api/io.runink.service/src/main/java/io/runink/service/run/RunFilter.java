@@ -2,7 +2,6 @@ package io.runink.service.run;
 
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
-
 import java.time.Instant;
 import java.util.function.Predicate;
 

@@ -5,7 +5,6 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-
 import java.util.Optional;
 
 /**

@@ -1,16 +1,6 @@
 package io.runink.service.workspace;
 
-import io.runink.service.file.AtomicFile;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The source files of a workspace, as sorted paths from its root.
@@ -26,56 +16,4 @@ public record WorkspaceFiles(
         List<String> contracts,
         List<String> herds,
         List<String> policies,
-        List<String> environments) {
-
-    /** The top-level directories that Runink writes to. They can be large, or contain uploads. */
-    private static final Set<String> GENERATED = Set.of("dags", "herds", "out");
-
-    /** The entries that mark another workspace, a Python environment or an excluded directory. */
-    private static final List<String> FOREIGN = List.of(".runink", "pyvenv.cfg", ".runiignore");
-
-    /**
-     * Searches a workspace, except for hidden, generated and foreign directories. Links to
-     * directories are not followed.
-     *
-     * @throws io.runink.api.error.RuninkException if a directory cannot be read, because a missing
-     *     scenario would look like a removed one
-     */
-    public static WorkspaceFiles find(Path root) {
-        List<String> all = new ArrayList<>();
-        search(root, "", all);
-        Collections.sort(all);
-        return new WorkspaceFiles(
-                matching(all, ".*\\.dsl|features/.*\\.feature"),
-                matching(all, "contracts/.*\\.(java|yaml|yml|odcs\\.json)"),
-                matching(all, ".*\\.herd"),
-                matching(all, ".*\\.policy"),
-                matching(all, "environments/[^/]*\\.toml"));
-    }
-
-    private static void search(Path directory, String prefix, List<String> found) {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-            for (Path entry : entries) {
-                String name = String.valueOf(entry.getFileName());
-                if (name.startsWith(".")) {
-                    continue;
-                }
-                if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    found.add(prefix + name);
-                } else if (!GENERATED.contains(prefix + name)
-                        && !name.equals("node_modules")
-                        && FOREIGN.stream().noneMatch(it -> Files.exists(entry.resolve(it)))) {
-                    search(entry, prefix + name + "/", found);
-                }
-            }
-        } catch (IOException e) {
-            throw AtomicFile.unreadable(prefix.isEmpty() ? directory.toString() : prefix, e);
-        }
-    }
-
-    private static List<String> matching(List<String> files, String pattern) {
-        return files.stream()
-                .filter(Pattern.compile(pattern, Pattern.DOTALL).asMatchPredicate())
-                .toList();
-    }
-}
+        List<String> environments) {}

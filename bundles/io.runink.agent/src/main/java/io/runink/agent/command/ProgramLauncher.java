@@ -6,7 +6,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

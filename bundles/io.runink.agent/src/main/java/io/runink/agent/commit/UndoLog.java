@@ -11,11 +11,6 @@ import io.runink.api.slice.SinkTask;
 import io.runink.json.Json;
 import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -24,6 +19,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The undo log for sinks in external systems, with one file per attempt. An attempt is recorded

@@ -1,7 +1,6 @@
 package io.runink.agent.depot;
 
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,11 +5,6 @@ import io.runink.api.log.ServerLog;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.plugin.Plugins;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,6 +14,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Serves other nodes the files that their runs need and the files of past runs on this node. */
 @Component(service = NodeResponder.class)

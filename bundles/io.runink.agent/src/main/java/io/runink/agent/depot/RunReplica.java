@@ -12,10 +12,6 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the files of this node's runs to the cluster in two batches: rejected rows and the row

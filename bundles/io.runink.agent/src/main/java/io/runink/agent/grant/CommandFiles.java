@@ -7,7 +7,6 @@ import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
 import io.runink.spi.isolation.LaunchSpec;
 import io.runink.support.home.DagFiles;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,15 +7,13 @@ import io.runink.api.secret.Sealer;
 import io.runink.api.slice.RepairedSources;
 import io.runink.json.Json;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The repairs that replays apply to rejected rows. They are stored in the home by digest, and

@@ -3,7 +3,6 @@ package io.runink.agent.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -5,10 +5,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
 import io.runink.support.home.FileKind;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,6 +15,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Rows that are staged in the home until their run commits, for external systems that cannot stage

@@ -10,15 +10,13 @@ import io.runink.api.slice.Endpoint;
 import io.runink.json.Json;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the slices of a run with the {@link KeyTracking} service. */
 record TrackedRows(KeyTracking.@Nullable Search search) {

@@ -14,9 +14,6 @@ import io.runink.spi.isolation.Launcher;
 import io.runink.spi.isolation.SliceExit;
 import io.runink.spi.isolation.SliceProcess;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Starts slice processes, which have no data of any herd before their claim. */
 public final class SliceLauncher {

@@ -5,10 +5,6 @@ import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.posix.Posix;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -21,6 +17,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This node's part of an attempt, and its streams to and from the other nodes. Slices have no

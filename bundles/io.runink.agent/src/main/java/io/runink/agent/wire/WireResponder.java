@@ -2,16 +2,14 @@ package io.runink.agent.wire;
 
 import io.runink.api.node.NodeResponder;
 import io.runink.json.Json;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
 
 /** Serves other nodes the streams that originate on this node. */
 @Component(service = {NodeResponder.class, WireResponder.class})

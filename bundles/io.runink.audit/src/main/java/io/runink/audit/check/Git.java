@@ -1,6 +1,6 @@
 package io.runink.audit.check;
 
-import io.runink.service.file.TemporaryFolder;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

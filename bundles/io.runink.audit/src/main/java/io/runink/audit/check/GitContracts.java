@@ -5,11 +5,12 @@ import io.runink.api.contract.ContractReader;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TemporaryFolder;
-import io.runink.service.file.TextFile;
 import io.runink.service.workspace.WorkspaceCheck.EarlierContracts;
 import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.file.WorkspaceSearch;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ record GitContracts(String revision, List<ContractSet> sets, boolean complete)
         try (TemporaryFolder folder = TemporaryFolder.make()) {
             Path root = folder.path();
             extract(new Git(context.workspace().root()), revision, root);
-            WorkspaceFiles files = WorkspaceFiles.find(root);
+            WorkspaceFiles files = WorkspaceSearch.find(root);
             List<Scenario> scenarios = new ArrayList<>();
             boolean parsed = true;
             for (String file : files.scenarios()) {

@@ -13,18 +13,17 @@ import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.parameter.Parameters;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.plugin.StepTrait;
 import io.runink.api.run.RunReport;
 import io.runink.api.scenario.Tag;
 import io.runink.audit.golden.GoldenDirectory;
 import io.runink.audit.golden.GoldenRun;
 import io.runink.audit.golden.KeylessRun;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.isolation.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,7 +131,7 @@ record GoldenCheck(
 
     private boolean masks(Node.Step step) {
         return step.work() instanceof Node.Work.Plug plug
-                ? context.need(Plugins.class).installed().stream()
+                ? context.plugins().installed().stream()
                         .flatMap(it -> it.steps().stream())
                         .anyMatch(it -> it.name().equals(plug.step()) && it.has(StepTrait.MASKS))
                 : step.work() instanceof Node.Work.Mask;

@@ -8,17 +8,17 @@ import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
 import io.runink.api.evolution.ContractComparer;
 import io.runink.api.scenario.ScenarioStyle;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TextFile;
 import io.runink.service.plan.ProjectBundle;
-import io.runink.service.workspace.ScenarioFindings;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCheck.CheckReport;
 import io.runink.service.workspace.WorkspaceCheck.CheckRequest;
 import io.runink.service.workspace.WorkspaceCompiler;
 import io.runink.service.workspace.WorkspaceCompiler.CompiledWorkspace;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
-import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.ScenarioFindings;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.file.WorkspaceSearch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ public final class WorkspaceChecker {
     }
 
     public CheckReport check() {
-        Definitions definitions = new Definitions(context, WorkspaceFiles.find(root), results);
+        Definitions definitions = new Definitions(context, WorkspaceSearch.find(root), results);
         CompiledWorkspace workspace =
                 context.need(WorkspaceCompiler.class)
                         .compile(

@@ -7,11 +7,12 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
-import io.runink.service.Services;
-import io.runink.service.file.TextFile;
 import io.runink.service.workspace.WorkspaceCompiler.CompiledWorkspace;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
 import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.file.WorkspaceSearch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ public final class WorkspaceCompilation {
     }
 
     public CompiledWorkspace compile() {
-        WorkspaceFiles files = WorkspaceFiles.find(root);
+        WorkspaceFiles files = WorkspaceSearch.find(root);
         if (files.scenarios().isEmpty()) {
             problems.add(
                     CheckError.NO_SCENARIO.problem(

@@ -2,12 +2,11 @@ package io.runink.audit.golden;
 
 import io.runink.api.node.HomeReplica;
 import io.runink.json.Json;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests.GoldenHistory;
 import io.runink.service.golden.GoldenTests.GoldenOutcome;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.runink.audit.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.service.golden.GoldenResult.OutputDiff;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

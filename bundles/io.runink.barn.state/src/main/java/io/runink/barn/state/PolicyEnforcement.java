@@ -28,7 +28,6 @@ import io.runink.barn.state.worker.WorkerFacts;
 import io.runink.barn.state.worker.WorkerRights;
 import io.runink.barn.state.workflow.WorkflowBackfills;
 import io.runink.barn.state.workflow.WorkflowProgress;
-
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -35,16 +35,14 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.workflow.WorkflowRecords;
-
-import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Applies records to images. The functions are pure and total: a decided record is never rejected.

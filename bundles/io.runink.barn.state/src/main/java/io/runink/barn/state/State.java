@@ -12,10 +12,6 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.ledger.Frontier;
 import io.runink.support.Sha256;
-
-import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /**
  * The immutable state of the state machine: the image, and the latest responses to each client,

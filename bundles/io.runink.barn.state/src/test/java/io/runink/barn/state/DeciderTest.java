@@ -13,14 +13,12 @@ import io.runink.api.run.RunStatus;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.barn.state.testing.Samples;
-
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import java.util.ArrayList;
-import java.util.List;
 
 final class DeciderTest {
 

@@ -5,7 +5,7 @@ import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
 import io.runink.json.Json;
 import io.runink.service.compliance.SignedReport;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 

@@ -2,7 +2,7 @@ package io.runink.cli.compliance;
 
 import io.runink.cli.command.Session;
 import io.runink.service.compliance.ErasureService.PersonQuery;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;

@@ -3,7 +3,7 @@ package io.runink.cli.dataset;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.Table;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

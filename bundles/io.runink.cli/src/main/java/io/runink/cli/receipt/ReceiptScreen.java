@@ -6,7 +6,6 @@ import io.runink.cli.console.Console;
 import io.runink.cli.console.Table;
 import io.runink.json.Json;
 import io.runink.service.InputFile;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.ReceiptService;
 import io.runink.service.provenance.ReceiptService.OutputState;
 import io.runink.service.provenance.ReceiptService.OutputVerification;
@@ -14,6 +13,7 @@ import io.runink.service.provenance.ReceiptService.Receipt;
 import io.runink.service.provenance.ReceiptService.ReceiptQuery;
 import io.runink.service.provenance.ReceiptService.RepeatResult;
 import io.runink.service.provenance.ReceiptService.VerificationQuery;
+import io.runink.servicekit.file.AtomicFile;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.runink.cli.remote;
 
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

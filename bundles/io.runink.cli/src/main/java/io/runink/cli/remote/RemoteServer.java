@@ -8,7 +8,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.error.TrustStoreHint;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.TlsTrust;
 import java.io.BufferedReader;
 import java.io.IOException;

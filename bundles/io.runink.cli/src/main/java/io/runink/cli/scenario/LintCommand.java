@@ -13,7 +13,7 @@ import io.runink.cli.command.StandardOptions;
 import io.runink.cli.console.Console;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
-import io.runink.service.workspace.ScenarioFindings;
+import io.runink.servicekit.file.ScenarioFindings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

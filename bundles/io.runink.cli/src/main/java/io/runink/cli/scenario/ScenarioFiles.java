@@ -4,7 +4,7 @@ import io.runink.api.error.Location;
 import io.runink.api.error.RuninkException;
 import io.runink.cli.command.Folders;
 import io.runink.service.ServiceError;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

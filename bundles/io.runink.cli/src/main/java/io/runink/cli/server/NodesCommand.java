@@ -22,16 +22,8 @@ import io.runink.service.cluster.NodeService.NodeDetail;
 import io.runink.service.cluster.NodeService.NodeList;
 import io.runink.service.cluster.NodeService.NodeName;
 import io.runink.service.cluster.NodeService.NodeSummary;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.AtomicFiles;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -42,6 +34,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Shows, drains and resumes the nodes that execute runs. */
 @Command(

@@ -4,7 +4,7 @@ import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.service.access.IdentityService;
 import io.runink.service.access.IdentityService.ConsoleLink;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.runink.cli.explain;
 
-import static io.runink.service.testing.SampleGraphs.plan;
-import static io.runink.service.testing.SampleGraphs.small;
+import static io.runink.servicekit.testing.SampleGraphs.plan;
+import static io.runink.servicekit.testing.SampleGraphs.small;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.cli.console.Console;

@@ -23,14 +23,14 @@ import io.runink.cli.CliFixture.Result;
 import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
-import io.runink.service.context.DagStore;
 import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectPlan;
 import io.runink.service.registry.ContractVersion;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.run.RunPurpose;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +82,8 @@ final class PlanCommandTest {
                         "+ deployment load-orders",
                         "+ deployment ubersicht",
                         "new personal column 'email' in json://ROOT/work/orders.json: redact",
-                        "protection of 'email' in json://ROOT/work/orders.json: redact, from order.email",
+                        "protection of 'email' in json://ROOT/work/orders.json: redact, from"
+                                + " order.email",
                         "warning RNK-CHANGE-009",
                         "no trigger, so not deployed: 'By hand'",
                         "2 to create, 0 to change, 0 to remove, 0 unchanged.");

@@ -49,14 +49,14 @@ import io.runink.api.scenario.Scenario;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.cli.CliFixture;
 import io.runink.json.Json;
-import io.runink.service.context.DagStore;
 import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
-import io.runink.service.testing.FakeRuns;
-import io.runink.service.testing.FakeServices;
-import io.runink.service.testing.Samples;
 import io.runink.service.workspace.WorkspaceCompiler;
-import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.file.WorkspaceSearch;
+import io.runink.servicekit.testing.FakeRuns;
+import io.runink.servicekit.testing.FakeServices;
+import io.runink.servicekit.testing.Samples;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ final class PlanFixture implements DagCompiler, Deployments {
 
     private WorkspaceCompiler.CompiledWorkspace workspace() {
         return new WorkspaceCompiler.CompiledWorkspace(
-                WorkspaceFiles.find(cli.directory),
+                WorkspaceSearch.find(cli.directory),
                 scenarios.stream()
                         .map(it ->
                                 new WorkspaceCompiler.WorkspaceScenario(

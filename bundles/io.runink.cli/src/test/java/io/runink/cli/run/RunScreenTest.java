@@ -7,7 +7,7 @@ import io.runink.cli.command.Folders;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.EscapingWriter;
 import io.runink.cli.console.NumberFormatter;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

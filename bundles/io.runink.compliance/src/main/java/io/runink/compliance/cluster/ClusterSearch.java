@@ -9,7 +9,6 @@ import io.runink.compliance.cluster.ErasureResponder.Response;
 import io.runink.json.Json;
 import io.runink.service.provenance.Erasure;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.node.NodeState;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,7 @@ public final class ErasureLock implements NodeResponder {
     }
 
     private static <T> T inCluster(ServiceContext context, Function<Runnable, T> action) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         String own = barn.node() + " " + UUID.randomUUID();
         held = own;
         try {
@@ -79,7 +79,7 @@ public final class ErasureLock implements NodeResponder {
     }
 
     private static boolean isAbandoned(ServiceContext context, String lock) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         NodeState holder = barn.image().nodes().get(node(lock));
         boolean lost = holder == null || holder.status() == NodeState.Status.LOST;
         return node(lock).equals(barn.node())

@@ -6,7 +6,7 @@ import io.runink.api.node.NodeResponder;
 import io.runink.api.run.SlicePool;
 import io.runink.json.Json;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class SliceErasure implements NodeResponder {
      * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
      */
     public static List<String> erase(ServiceContext context, String herd) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         requireRetired(context.need(SlicePool.class).retire(herd), herd);
         if (barn.alone()) {
             return List.of();

@@ -7,16 +7,14 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.json.Json;
 import io.runink.support.home.FileKind;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /**
  * Erases a person from the text that only this node has, such as its server log and the output of

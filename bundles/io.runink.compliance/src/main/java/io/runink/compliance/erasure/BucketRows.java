@@ -12,14 +12,13 @@ import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.service.ServiceError;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.quarantine.QuarantineService;
-
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -13,12 +13,11 @@ import io.runink.api.slice.Repairs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.json.Json;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.erasure.KeyForm;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

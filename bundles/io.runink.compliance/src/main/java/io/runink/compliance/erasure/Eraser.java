@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -19,13 +18,13 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.SignedReport;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.Removal;
 import io.runink.service.registry.ContractRegistry;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -337,7 +336,7 @@ final class Eraser {
                                 "the file is not writable; a user with write access must edit it"));
             }
         }
-        if (!context.need(Barn.class).alone()) {
+        if (!context.platformBarn().alone()) {
             otherNodes(request);
         }
     }

@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.herd.Environment;
@@ -23,13 +22,12 @@ import io.runink.service.compliance.ErasureService.ErasureQuery;
 import io.runink.service.compliance.ErasureService.PersonQuery;
 import io.runink.service.compliance.PersonReport;
 import io.runink.service.compliance.PersonReport.PersonLocation;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.home.FileKind;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -346,7 +344,7 @@ public record ErasurePlanner(ServiceContext context) {
     /** Returns the command that repeats a run, only for the outputs that it rebuilds. */
     private String runCommand(PipelineRun by) {
         // The DAG has no herd, so without --env it would run in the default environment.
-        Herd herd = context.need(Barn.class).image().herds().get(by.run().herd());
+        Herd herd = context.platformBarn().image().herds().get(by.run().herd());
         Environment environment = herd == null ? null : herd.environment();
         String partition = by.run().partition();
         RunOrigin origin = by.run().origin();

@@ -21,11 +21,10 @@ import io.runink.service.compliance.ErasureList;
 import io.runink.service.compliance.ErasureList.ErasureState;
 import io.runink.service.compliance.ErasureList.ErasureSummary;
 import io.runink.service.compliance.ErasureService.RejectedErasure;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ public record ErasureRequests(ServiceContext context) {
             String subject,
             SubjectRows rows) {
         String herd = herd(all, requested);
-        if (!key.subjects().isEmpty() && !context.need(Barn.class).upgraded()) {
+        if (!key.subjects().isEmpty() && !context.platformBarn().upgraded()) {
             throw ComplianceError.SUBJECT_UNCLEAR.exception(
                     "a node of an earlier version would erase every kind of subject",
                     "upgrade all nodes, or specify the key's column with --column");
@@ -134,7 +133,7 @@ public record ErasureRequests(ServiceContext context) {
 
     /** Removes what a crash has left: unused keys, and requests without a key. */
     private void cleanUp(String herd) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         Instant stored = context.replica().active() ? Instant.now().minus(STORING) : Instant.MAX;
         Set<String> keys = keys(herd);
         for (Erasure it : erasures().all()) {
@@ -159,7 +158,7 @@ public record ErasureRequests(ServiceContext context) {
 
     /** Returns the names of the erasure keys in a herd's vault. */
     private Set<String> keys(String herd) {
-        return context.need(Barn.class).image().governance().vault(herd).secrets().keySet().stream()
+        return context.platformBarn().image().governance().vault(herd).secrets().keySet().stream()
                 .filter(HeldKey::is)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
@@ -14,7 +13,7 @@ import io.runink.api.flow.SubjectScope;
 import io.runink.api.herd.Herd;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
 record OutputColumns(ColumnLabels labels, Node sink, boolean possible) {
 
     static OutputColumns of(ServiceContext context, PipelineRun by, Node sink) {
-        Herd herd = context.need(Barn.class).image().herds().get(by.run().herd());
+        Herd herd = context.platformBarn().image().herds().get(by.run().herd());
         return new OutputColumns(
                 by.columns(context), sink, herd != null && herd.approvesPossibleExposures());
     }

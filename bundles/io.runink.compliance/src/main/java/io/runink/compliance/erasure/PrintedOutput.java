@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
@@ -12,12 +11,11 @@ import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -90,7 +88,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
     }
 
     private boolean strict(String herd) {
-        Herd policy = context.need(Barn.class).image().herds().get(herd);
+        Herd policy = context.platformBarn().image().herds().get(herd);
         return policy != null && policy.approvesPossibleExposures();
     }
 

@@ -1,7 +1,6 @@
 package io.runink.compliance.erasure;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.NodeLink;
 import io.runink.api.origin.InputFile;
@@ -20,8 +19,6 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
@@ -29,10 +26,9 @@ import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +47,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches dead-letter queues for a person, and removes the values and corrections of the matching
@@ -233,7 +230,7 @@ record RejectedRows(
     }
 
     HerdRuns runs(String herd) {
-        return new HerdRuns(context, herd, new HashMap<>(context.need(Barn.class).image().runs()));
+        return new HerdRuns(context, herd, new HashMap<>(context.platformBarn().image().runs()));
     }
 
     /**
@@ -244,7 +241,7 @@ record RejectedRows(
      */
     void queryOtherNodes(String herd, List<PipelineRun> searched, ClusterSearch.Gaps gaps)
             throws IOException {
-        if (context.need(Barn.class).alone()) {
+        if (context.platformBarn().alone()) {
             return;
         }
         Path home = context.kernel().home();

@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
@@ -13,11 +12,10 @@ import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking.TrackedRow;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,7 +245,7 @@ final class SubjectLocations {
 
     /** Returns whether a file was deleted. In a cluster, another node may have it. */
     private boolean isGone(Path file) {
-        return Files.notExists(file) && context.need(Barn.class).alone();
+        return Files.notExists(file) && context.platformBarn().alone();
     }
 
     private void written(PipelineRun by, Node sink, String file, List<TrackedRow> more) {

@@ -11,7 +11,6 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plan.ErasureWork;
 import io.runink.api.plan.ErasureWork.Result;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.secret.SecretStore;
 import io.runink.compliance.cluster.ErasureLock;
@@ -20,8 +19,8 @@ import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowRemoval;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -268,7 +267,7 @@ final class SubjectTables {
         return !query
                 && !dataset.local()
                 && !dataset.namespace().isEmpty()
-                && context.need(Plugins.class)
+                && context.plugins()
                         .descriptor(by.scheme(node), source ? "source" : "sink")
                         .filter(it -> it.remote() && !it.storage())
                         .isPresent();

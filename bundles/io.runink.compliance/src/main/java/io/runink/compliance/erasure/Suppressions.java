@@ -1,7 +1,6 @@
 package io.runink.compliance.erasure;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
@@ -17,11 +16,11 @@ import io.runink.compliance.report.Decisions;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.compliance.ErasureList.ErasureSummary;
 import io.runink.service.compliance.ErasureList.SuppressionState;
-import io.runink.service.context.InheritedKeys;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
+import io.runink.servicekit.context.InheritedKeys;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.erasure.DigestKey;
 import io.runink.support.erasure.ErasedKeys;
 import io.runink.support.erasure.ErasureScope;
@@ -61,7 +60,7 @@ public final class Suppressions {
                 ErasedKeys.of(
                         erasure.id(), scope(person, all), person.value(), key(erasure.herd()));
         change(erasure.herd(), it -> it.with(keys));
-        if (!context.need(Barn.class).upgraded()) {
+        if (!context.platformBarn().upgraded()) {
             context.caller()
                     .listener()
                     .warn(

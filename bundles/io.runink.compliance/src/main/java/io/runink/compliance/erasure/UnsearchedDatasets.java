@@ -10,7 +10,7 @@ import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -8,12 +8,11 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.compliance.file.PersonalValues;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowScan;
 import io.runink.service.run.RunFilter;
-
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,17 +9,16 @@ import io.runink.api.dag.Node;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.table.Tables;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -258,7 +257,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                 && !by.scheme(sink).equals(WITH_SNAPSHOTS)
                 && DatasetUri.parse(uri)
                         .map(DatasetUri::scheme)
-                        .flatMap(it -> context.need(Plugins.class).descriptor(it, "sink"))
+                        .flatMap(it -> context.plugins().descriptor(it, "sink"))
                         .filter(it -> it.replaces(uri, mode))
                         .isPresent();
     }

@@ -8,7 +8,7 @@ import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import io.runink.api.flow.ColumnOrigin.Basis;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.plan.ErasureWork;
 import io.runink.api.table.SinkColumns;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
@@ -11,8 +10,8 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,7 +130,7 @@ public final class LegalHolds {
 
     /** In a cluster, a file may be visible only to another node. */
     private boolean mayExist(DatasetName file) {
-        return Files.exists(Path.of(file.name())) || !context.need(Barn.class).alone();
+        return Files.exists(Path.of(file.name())) || !context.platformBarn().alone();
     }
 
     private Stream<DatasetName> rewritable(PipelineRun by, Node end) {

@@ -6,7 +6,7 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
@@ -8,7 +7,7 @@ import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.service.compliance.Coverage;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,7 +106,7 @@ public final class PersonalOutputs {
         Path path = Path.of(dataset.name());
         return !DatasetFiles.of(path).isEmpty()
                 || !DatasetFiles.of(path.resolve("**")).isEmpty()
-                || (afterTasks.contains(dataset) && !context.need(Barn.class).alone());
+                || (afterTasks.contains(dataset) && !context.platformBarn().alone());
     }
 
     /** Returns the flows of the tasks that may have copied personal data. */

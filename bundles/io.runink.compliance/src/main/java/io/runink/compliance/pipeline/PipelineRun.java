@@ -18,15 +18,14 @@ import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
-import io.runink.service.context.BoundDatasets;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.InheritedKeys;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.BoundDatasets;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.InheritedKeys;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -102,8 +101,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     /** Returns the origins and the protection of the run's columns. */
     public ColumnLabels columns(ServiceContext context) {
         return new ColumnLabels(
-                ColumnFlow.of(
-                        dag, it -> ColumnFlow.installed(context.need(Plugins.class)).apply(it)));
+                ColumnFlow.of(dag, it -> ColumnFlow.installed(context.plugins()).apply(it)));
     }
 
     /** Returns the contract whose label, such as a retention period, applies to a node's rows. */
@@ -333,7 +331,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
             return !sink.appends();
         }
         List<String> mode = sink.options().getOrDefault("mode", List.of());
-        return context.need(Plugins.class)
+        return context.plugins()
                 .descriptor(scheme(sink), "sink")
                 .filter(it -> it.replaces(uri(sink), mode))
                 .isPresent();

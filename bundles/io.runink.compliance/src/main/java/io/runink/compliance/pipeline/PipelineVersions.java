@@ -1,6 +1,5 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
@@ -8,10 +7,9 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.run.RunFilter;
-
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,7 +109,7 @@ final class PipelineVersions {
         return !dataset.local()
                 || Files.exists(Path.of(dataset.name()))
                 || !DatasetFiles.of(Path.of(dataset.name())).isEmpty()
-                || !context.need(Barn.class).alone();
+                || !context.platformBarn().alone();
     }
 
     private boolean writtenSince(RunRecord run, DatasetName output) {

@@ -5,10 +5,9 @@ import io.runink.api.dag.Dag;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.LineageQueries;
-
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

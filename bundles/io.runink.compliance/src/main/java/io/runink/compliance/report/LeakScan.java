@@ -5,9 +5,8 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.LeakReport;
 import io.runink.service.compliance.LeakReport.LeakedValues;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

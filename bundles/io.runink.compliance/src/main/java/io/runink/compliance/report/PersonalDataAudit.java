@@ -1,6 +1,5 @@
 package io.runink.compliance.report;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
@@ -27,8 +26,8 @@ import io.runink.service.compliance.PersonalDataReport.ColumnRole;
 import io.runink.service.compliance.PersonalDataReport.MaskState;
 import io.runink.service.compliance.PersonalDataReport.PersonalDataColumn;
 import io.runink.service.compliance.PersonalDataReport.PossibleExposure;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowScan;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -228,7 +227,7 @@ public record PersonalDataAudit(ServiceContext context) {
                 scanned.add(uri);
                 faults.addAll(scan(by, sink, files, uri, unsearched));
             } else if (Files.notExists(Path.of(dataset.name()))
-                    && !context.need(Barn.class).alone()) {
+                    && !context.platformBarn().alone()) {
                 unsearched.put(uri, "this node cannot access it; another node may have it");
             }
             // One scan covers all partitions, because each scan starts slices.

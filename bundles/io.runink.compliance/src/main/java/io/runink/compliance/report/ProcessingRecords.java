@@ -8,7 +8,7 @@ import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ProcessingReport;
 import io.runink.service.compliance.ProcessingReport.DataRecipient;
 import io.runink.service.compliance.ProcessingReport.ProcessingActivity;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

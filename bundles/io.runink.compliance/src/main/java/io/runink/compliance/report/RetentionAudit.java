@@ -17,7 +17,7 @@ import io.runink.service.compliance.RetentionReport;
 import io.runink.service.compliance.RetentionReport.DatasetRetention;
 import io.runink.service.compliance.RetentionReport.HomeRetention;
 import io.runink.service.compliance.RetentionReport.RetentionState;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,11 +16,10 @@ import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.Coverage;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowScan;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

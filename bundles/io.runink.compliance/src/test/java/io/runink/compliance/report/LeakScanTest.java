@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.file.PersonalValues;
-import io.runink.service.testing.ServiceBench;
+import io.runink.servicekit.testing.ServiceBench;
 import io.runink.support.home.FileKind;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class LeakScanTest {
 

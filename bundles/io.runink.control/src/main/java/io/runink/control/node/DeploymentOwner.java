@@ -5,7 +5,6 @@ import io.runink.api.barn.Facts;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.node.NodeState;
 import io.runink.api.node.NodeState.Status;
-
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -8,7 +8,8 @@ import io.runink.api.node.NodeResponder;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunMonitor;
 import io.runink.spi.isolation.Launcher;
-
+import java.io.IOException;
+import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -18,9 +19,6 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
-
-import java.io.IOException;
-import java.time.Clock;
 
 /**
  * Makes the server of a cluster node accept runs. A single-command kernel accepts none, but detects

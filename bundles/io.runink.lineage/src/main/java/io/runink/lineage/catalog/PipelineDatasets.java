@@ -16,15 +16,12 @@ import io.runink.lineage.file.EventFiles;
 import io.runink.lineage.index.RunIndex;
 import io.runink.service.catalog.PipelineCatalog.Dataset;
 import io.runink.service.catalog.PipelineCatalog.DatasetUse;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.lineage.Trace;
 import io.runink.service.run.RunSummary;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the datasets that pipelines currently use: those of each deployment and of the last

@@ -5,13 +5,10 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.catalog.PipelineCatalog.PipelineRunCounts;
-import io.runink.service.context.PastRuns;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunPurpose;
 import io.runink.service.run.RunSummary;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.PastRuns;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of one pipeline, summarized in constant space.

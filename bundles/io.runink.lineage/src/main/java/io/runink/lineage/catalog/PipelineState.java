@@ -5,11 +5,10 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.service.catalog.PipelineCatalog.Pipeline;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.home.FileKind;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

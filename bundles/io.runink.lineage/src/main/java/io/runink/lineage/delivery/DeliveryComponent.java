@@ -6,17 +6,15 @@ import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.api.secret.SecretProvider;
 import io.runink.support.home.FileKind;
-
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Optional;
 
 /** Delivers lineage to catalogs while a server runs, including events from earlier CLI commands. */
 @Component(

@@ -2,7 +2,6 @@ package io.runink.lineage.file;
 
 import io.runink.api.error.RuninkException;
 import io.runink.json.Json;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

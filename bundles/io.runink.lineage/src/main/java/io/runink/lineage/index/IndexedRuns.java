@@ -1,7 +1,6 @@
 package io.runink.lineage.index;
 
 import io.runink.api.lineage.DatasetName;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

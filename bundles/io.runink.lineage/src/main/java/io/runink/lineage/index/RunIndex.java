@@ -5,11 +5,6 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.json.Json;
 import io.runink.lineage.file.EventFiles;
 import io.runink.support.home.IndexFile;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +21,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An index of the lineage of all runs. It reads only the last event of each run, once. Each query

@@ -10,7 +10,7 @@ import io.runink.api.notice.Notice;
 import io.runink.api.notice.Receiver;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.lineage.file.EventFiles;
-import io.runink.service.testing.FakeReplica;
+import io.runink.servicekit.testing.FakeReplica;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

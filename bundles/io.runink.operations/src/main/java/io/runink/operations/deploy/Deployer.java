@@ -1,6 +1,5 @@
 package io.runink.operations.deploy;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
@@ -17,9 +16,6 @@ import io.runink.api.run.RunRequest;
 import io.runink.api.workflow.WorkflowError;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.DeployRequest;
 import io.runink.service.deploy.DeploymentService.DeployResult;
 import io.runink.service.registry.CompilationRequest;
@@ -29,6 +25,9 @@ import io.runink.service.registry.DagRegistry.DatasetOverrides;
 import io.runink.service.registry.DagRegistry.ResolvedDatasets;
 import io.runink.service.registry.ExecutablePipeline;
 import io.runink.service.registry.PipelineSource;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -83,8 +82,7 @@ public record Deployer(
                         request.proposed(),
                         request.revision());
         Deployment now = deployed.deployment();
-        Herd herd =
-                Objects.requireNonNull(context.need(Barn.class).image().herds().get(now.herd()));
+        Herd herd = Objects.requireNonNull(context.platformBarn().image().herds().get(now.herd()));
         for (RunRequest run : runs) {
             // Data catalogs have no entry yet for a DAG that was compiled elsewhere.
             Dag located = run.archive().dag().at(run.inputs()).at(run.outputs());

@@ -17,7 +17,6 @@ import io.runink.api.node.NodeState;
 import io.runink.api.run.QueuedRun;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.BackfillDetail;
 import io.runink.service.deploy.DeploymentDetail;
 import io.runink.service.deploy.DeploymentDetail.DatasetTrigger;
@@ -25,6 +24,7 @@ import io.runink.service.deploy.DeploymentDetail.FileTrigger;
 import io.runink.service.deploy.DeploymentDetail.HookCall;
 import io.runink.service.deploy.DeploymentDetail.TriggerOutcome;
 import io.runink.service.deploy.DeploymentService;
+import io.runink.servicekit.context.ServiceContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -170,7 +170,7 @@ public final class DeploymentCatalog {
 
     /** Explains why the deployment, or a run that blocks its next ones, waits for a lost node. */
     private @Nullable String stalled(Deployment deployment) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         Map<String, NodeState> nodes = barn.alone() ? Map.of() : barn.image().nodes();
         boolean lost = nodes.values().stream().anyMatch(it -> it.status() == NodeState.Status.LOST);
         if (nodes.isEmpty() || (!lost && nodes.containsKey(deployment.node()))) {

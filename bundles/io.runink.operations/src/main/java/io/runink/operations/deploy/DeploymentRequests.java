@@ -9,8 +9,8 @@ import io.runink.api.parameter.Parameters;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
 import io.runink.api.scenario.WorkflowStep;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class DeploymentRequests {
             Deployment deployment,
             List<RunRequest> deployed,
             Map<String, String> given) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         Herd herd = barn.image().herds().get(deployment.herd());
         // An older node would ignore the entry, and its state would diverge.
         if (given.isEmpty() || herd == null || !barn.upgraded()) {

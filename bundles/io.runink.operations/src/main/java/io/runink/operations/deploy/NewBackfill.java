@@ -1,6 +1,5 @@
 package io.runink.operations.deploy;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
@@ -13,9 +12,9 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunIds;
 import io.runink.api.workflow.WorkflowError;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.BackfillService.BackfillPlan;
 import io.runink.service.deploy.BackfillService.BackfillRequest;
+import io.runink.servicekit.context.ServiceContext;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -53,7 +52,7 @@ public record NewBackfill(Backfill backfill, Deployed deployed, int size) {
         }
         Deployed deployed =
                 new DeploymentCatalog(context).find(request.herd(), request.deployment());
-        if (!deployed.deployment().workflow().isEmpty() && !context.need(Barn.class).upgraded()) {
+        if (!deployed.deployment().workflow().isEmpty() && !context.platformBarn().upgraded()) {
             throw new RuninkException(
                     WorkflowError.noBackfill(request.deployment(), deployed.deployment().herd()));
         }

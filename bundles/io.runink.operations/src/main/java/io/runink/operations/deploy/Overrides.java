@@ -9,10 +9,9 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.DagRegistry.ResolvedDatasets;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +88,7 @@ final class Overrides {
                     for (String uri : uris.values()) {
                         context.require(Action.CONTRACT_WRITE, context.herd(herd));
                         if (DatasetUri.parse(uri)
-                                .flatMap(it ->
-                                        context.need(Plugins.class)
-                                                .descriptor(it.scheme(), direction))
+                                .flatMap(it -> context.plugins().descriptor(it.scheme(), direction))
                                 .filter(ConnectorDescriptor::remote)
                                 .isEmpty()) {
                             context.workspace().requireLocal("a path");

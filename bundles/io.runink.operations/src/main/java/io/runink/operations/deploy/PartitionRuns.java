@@ -6,12 +6,11 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.runink.operations.deploy;
 
 import io.runink.api.barn.Automation;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
@@ -11,8 +10,6 @@ import io.runink.api.deploy.Deployments;
 import io.runink.api.deploy.Project;
 import io.runink.api.run.RunRequest;
 import io.runink.service.Revision;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ApplyError;
 import io.runink.service.deploy.ProjectService.ApplyRequest;
 import io.runink.service.deploy.ProjectService.ApplyResult;
@@ -20,6 +17,8 @@ import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectBundle.Member;
 import io.runink.service.plan.ProjectPlan;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ public record ProjectApply(ServiceContext context, ApplyRequest request) {
         if (!image.herds().containsKey(bundle.herd())) {
             // Contracts and DAGs can be recorded only in a registered herd.
             context.barn().submit(new BarnCommand.PutHerd(bundle.herd(image)));
-            image = context.need(Barn.class).image();
+            image = context.platformBarn().image();
         }
         ProjectChange change =
                 new ProjectChange(context, image, bundle.herd(image), bundle.project());
@@ -139,7 +138,7 @@ public record ProjectApply(ServiceContext context, ApplyRequest request) {
     /** Returns the current state, if both the reviewed plan and the server's own one saw it. */
     private BarnImage current(ProjectPlan plan) {
         ProjectBundle bundle = request.bundle();
-        BarnImage image = context.need(Barn.class).image();
+        BarnImage image = context.platformBarn().image();
         List<String> names = bundle.members().stream().map(Member::deployment).toList();
         String revision = Revision.of(image.basis(bundle.herd(), bundle.project(), names));
         if (!revision.equals(plan.revision())

@@ -1,7 +1,6 @@
 package io.runink.operations.deploy;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
@@ -12,10 +11,10 @@ import io.runink.api.deploy.ProjectUpdate;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.service.Revision;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ProjectService.ApplyOutcome;
 import io.runink.service.deploy.ProjectService.ApplyResult;
 import io.runink.service.plan.PlanService;
+import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -156,7 +155,7 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
 
     private ApplyResult result(ProjectUpdate update, Content content) {
         Project after =
-                context.need(Barn.class)
+                context.platformBarn()
                         .image()
                         .automation()
                         .projects()

@@ -1,7 +1,6 @@
 package io.runink.operations.deploy;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
@@ -10,12 +9,12 @@ import io.runink.api.deploy.Project;
 import io.runink.api.herd.Herd;
 import io.runink.service.Caller;
 import io.runink.service.Revision;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ApplyError;
 import io.runink.service.deploy.ProjectService.ApplyResult;
 import io.runink.service.plan.PlanService;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +28,7 @@ public record ProjectRollback(
         ServiceContext context, String herd, String project, List<String> accepted) {
 
     public ApplyResult apply() {
-        BarnImage image = context.need(Barn.class).image();
+        BarnImage image = context.platformBarn().image();
         Project known =
                 context.may(Action.RUN_READ, herd)
                         ? image.automation().projects().get(Deployment.key(herd, project))

@@ -13,14 +13,13 @@ import io.runink.api.plan.Plan;
 import io.runink.api.plan.Planner;
 import io.runink.api.plan.Sizing;
 import io.runink.api.plugin.Plugin;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.Quantities;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +184,7 @@ public final class EngineAdvisor {
     }
 
     private Optional<Plan> plan(Herd herd, @Nullable Engine engine, Sizing sizing) {
-        List<Plugin> installed = context.need(Plugins.class).installed();
+        List<Plugin> installed = context.plugins().installed();
         Planner planner = context.need(Planner.class);
         return planner.plan(dag, digest, herd, herd.isolation(), installed, engine, sizing)
                         instanceof Outcome.Done<Plan> done

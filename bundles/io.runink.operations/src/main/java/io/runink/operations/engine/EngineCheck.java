@@ -9,7 +9,6 @@ import io.runink.spi.engine.RunnerCommand;
 import io.runink.spi.engine.RunnerProcess;
 import io.runink.spi.isolation.Capabilities;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,18 +5,13 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.json.Json;
 import io.runink.service.Caller;
-import io.runink.service.Services;
 import io.runink.service.Workspace;
 import io.runink.service.cluster.ClusterAdmin;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TemporaryFolder;
-import io.runink.service.forward.ForwardedCall;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.servicekit.forward.ForwardedCall;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,6 +23,9 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One forwarded call on the voting node. */
 final class Execution {

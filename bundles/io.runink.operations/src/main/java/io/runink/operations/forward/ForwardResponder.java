@@ -5,12 +5,7 @@ import io.runink.api.barn.Facts;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.secret.Sealer;
 import io.runink.json.Json;
-import io.runink.service.Services;
-
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-
+import io.runink.servicekit.Services;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Executes the calls that trusted workers forward. Restricted workers cannot reach it. */
 @Component(service = NodeResponder.class)

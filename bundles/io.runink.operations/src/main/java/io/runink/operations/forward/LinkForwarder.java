@@ -6,15 +6,13 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.secret.Sealer;
 import io.runink.service.Caller;
 import io.runink.service.cluster.ClusterAdmin;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.forward.Forwarder;
-
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.Forwarder;
+import java.io.IOException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-
-import java.io.IOException;
 
 /** Forwards calls over the cluster port. */
 @Component(service = Forwarder.class)

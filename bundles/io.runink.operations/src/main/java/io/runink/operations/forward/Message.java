@@ -7,11 +7,9 @@ import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Problem;
 import io.runink.json.Json;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request about a forwarded call. Requests between nodes time out after seconds, so a worker

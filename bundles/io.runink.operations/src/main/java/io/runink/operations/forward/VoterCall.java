@@ -10,7 +10,6 @@ import io.runink.posix.Ownership;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.cluster.ClusterAdmin;
-
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.runink.operations.herd;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.ConnectionError;
@@ -16,10 +15,10 @@ import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
 import io.runink.service.plan.PlanService;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
 import io.runink.spi.isolation.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +55,7 @@ public record WorkspaceEnvironments(ServiceContext context) {
         }
         String file = EnvironmentFile.path(name);
         String text = TextFile.read(context.workspace().root().resolve(file), file);
-        Plugins plugins = context.need(Plugins.class);
+        Plugins plugins = context.plugins();
         List<ConnectorDescriptor> connectors =
                 Stream.concat(plugins.installed().stream(), plugins.catalogue().stream())
                         .flatMap(it -> it.connectors().stream())
@@ -184,6 +183,6 @@ public record WorkspaceEnvironments(ServiceContext context) {
 
     /** A herd that the caller cannot see must not be replaced with a new one. */
     private BarnImage image() {
-        return context.need(Barn.class).image();
+        return context.platformBarn().image();
     }
 }

@@ -1,7 +1,6 @@
 package io.runink.operations.node;
 
 import io.runink.api.barn.Automation;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.command.Retention;
 import io.runink.api.error.RuninkException;
@@ -11,7 +10,7 @@ import io.runink.operations.alert.Deliveries;
 import io.runink.service.Quantities;
 import io.runink.service.alert.AlertDelivery;
 import io.runink.service.alert.ReceiverStatus;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.isolation.Capabilities;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,7 +76,7 @@ public final class HomeChecks {
 
     /** Checks that the voting nodes of a cluster have the same master keys. */
     private Optional<Capabilities.Fact> masterKeys() {
-        if (context.kernel().temporary() || context.need(Barn.class).alone()) {
+        if (context.kernel().temporary() || context.platformBarn().alone()) {
             return Optional.empty();
         }
         try {

@@ -1,9 +1,8 @@
 package io.runink.operations.node;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.herd.Herd;
 import io.runink.api.slice.SliceMonitor;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.isolation.Capabilities.Fact;
 import io.runink.spi.isolation.Launcher;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class SliceReuseCheck {
                             + " FILE'; SECURITY.md describes the risk, and 'false'"
                             + " keeps a new process for every run");
         }
-        if (!context.need(Barn.class).upgraded()) {
+        if (!context.platformBarn().upgraded()) {
             return new Fact(
                     machine.name(),
                     false,

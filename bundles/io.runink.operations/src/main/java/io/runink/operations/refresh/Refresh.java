@@ -10,13 +10,13 @@ import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
 import io.runink.operations.state.StateReader;
 import io.runink.operations.state.StateSnapshot;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
 import io.runink.service.refresh.RefreshService.RefreshOutcome;
 import io.runink.service.refresh.RefreshService.RefreshRequest;
 import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService.RefreshStep;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.EndedRun;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -112,7 +112,7 @@ public final class Refresh {
         acceptances.keySet().forEach(it -> context.require(Action.RUN_RELEASE, it.herd()));
         synchronized (reader) {
             acceptances.forEach((it, time) ->
-                    context.barn().submit(it.adding(time, context.need(Barn.class).image())));
+                    context.barn().submit(it.adding(time, context.platformBarn().image())));
         }
     }
 
@@ -178,7 +178,7 @@ public final class Refresh {
 
     /** Runs the steps until none can start or end without a user. An interrupt starts no more. */
     public RefreshResult finish() {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         Semaphore changed = new Semaphore(0);
         try (Barn.Watch _ =
                 barn.watch(

@@ -1,7 +1,6 @@
 package io.runink.operations.refresh;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.WorkflowChange;
@@ -16,11 +15,11 @@ import io.runink.api.workflow.Workflows;
 import io.runink.operations.deploy.DeploymentRequests;
 import io.runink.operations.state.Job;
 import io.runink.operations.workflow.WorkflowCatalog;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.history.RunDefinition;
 import io.runink.service.registry.DagRegistry;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +92,7 @@ record RerunStarter(ServiceContext context) {
 
     /** A refresh on another node may be about to start the same work. */
     private RunRequest exclusive(RunRequest request) {
-        return context.need(Barn.class).upgraded() ? request.exclusive() : request;
+        return context.platformBarn().upgraded() ? request.exclusive() : request;
     }
 
     private Optional<String> follow(String workflow) {

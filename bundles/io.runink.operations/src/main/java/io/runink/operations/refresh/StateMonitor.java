@@ -6,7 +6,7 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.node.NodeLink;
 import io.runink.api.notice.Notice;
 import io.runink.operations.state.StateReader;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

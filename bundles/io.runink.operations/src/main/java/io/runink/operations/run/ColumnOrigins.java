@@ -1,14 +1,11 @@
 package io.runink.operations.run;
 
 import io.runink.json.Json;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.ReceiptError;
 import io.runink.service.run.RunService.ColumnOrigin;
 import io.runink.service.run.RunService.OutputLineage;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -24,6 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Traces the output columns of a run to its source columns. The run's OpenLineage events describe

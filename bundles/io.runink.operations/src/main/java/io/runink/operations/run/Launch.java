@@ -14,7 +14,6 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.IncrementalFlow;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.PluginAdmin;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
@@ -23,8 +22,6 @@ import io.runink.api.workflow.Workflows;
 import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.launch.RunLauncher.LaunchObserver;
 import io.runink.service.launch.RunLauncher.LaunchRequest;
 import io.runink.service.launch.RunLauncher.LaunchResult;
@@ -37,6 +34,8 @@ import io.runink.service.registry.ExecutablePipeline;
 import io.runink.service.run.RunResult;
 import io.runink.service.run.SubmittedRun;
 import io.runink.service.workflow.WorkflowDetail;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,7 +238,7 @@ public final class Launch {
             context.workspace().requireLocal("a path");
         }
         RereadResolver rereading = new RereadResolver(request.reread());
-        List<Plugin> installed = context.need(Plugins.class).installed();
+        List<Plugin> installed = context.plugins().installed();
         return RunRequest.builder(archive, context.workspace().root())
                 .inputs(datasets.inputs())
                 .outputs(datasets.outputs())
@@ -267,7 +266,6 @@ public final class Launch {
 
     private boolean incremental(Dag dag) {
         return !request.reread().all()
-                && !IncrementalFlow.of(dag.nodes(), dag.edges(), context.need(Plugins.class))
-                        .isEmpty();
+                && !IncrementalFlow.of(dag.nodes(), dag.edges(), context.plugins()).isEmpty();
     }
 }

@@ -6,9 +6,9 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.run.RunService.RunOutputPage;
 import io.runink.service.run.RunService.RunOutputQuery;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.runink.operations.run;
 import io.runink.api.barn.Barn;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

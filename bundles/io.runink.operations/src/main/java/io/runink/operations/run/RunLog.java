@@ -6,9 +6,9 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.run.RunService.RunLogLine;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -48,7 +48,7 @@ public final class RunLog {
 
     /** Returns the node that is executing or has executed a run; empty if that is not recorded. */
     public static Optional<String> node(ServiceContext context, RunRecord run) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         if (barn.alone()) {
             return Optional.empty();
         }

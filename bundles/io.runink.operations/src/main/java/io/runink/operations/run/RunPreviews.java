@@ -2,7 +2,6 @@ package io.runink.operations.run;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
@@ -13,18 +12,17 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.Runs;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.table.Tables;
 import io.runink.service.ProblemDetail;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.launch.RunPreview;
 import io.runink.service.launch.RunPreview.DatasetEffect;
 import io.runink.service.launch.RunPreview.RunDataset;
 import io.runink.service.launch.RunPreview.RunParameter;
 import io.runink.service.launch.RunPreview.ScenarioPreview;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,7 +43,7 @@ public record RunPreviews(ServiceContext context) {
         String name = context.herd(requests.getFirst().archive().dag().herd());
         // Planning reveals which files exist.
         context.require(Action.RUN_START, name.isEmpty() ? Policy.ALL : name);
-        Herd herd = context.need(Barn.class).image().herds().get(name);
+        Herd herd = context.platformBarn().image().herds().get(name);
         boolean workflow = requests.size() > 1;
         Map<String, RunParameter> parameters = new LinkedHashMap<>();
         List<ScenarioPreview> scenarios = new ArrayList<>();
@@ -198,7 +196,7 @@ public record RunPreviews(ServiceContext context) {
 
     private Optional<ConnectorDescriptor> connector(String uri, String direction) {
         return DatasetUri.parse(uri)
-                .flatMap(it -> context.need(Plugins.class).descriptor(it.scheme(), direction));
+                .flatMap(it -> context.plugins().descriptor(it.scheme(), direction));
     }
 
     private static RunDataset use(Node node, DatasetEffect effect, String uri, String detail) {

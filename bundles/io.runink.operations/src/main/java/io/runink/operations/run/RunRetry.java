@@ -1,6 +1,5 @@
 package io.runink.operations.run;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
@@ -18,23 +17,21 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
 import io.runink.service.run.RunService.RetryCode;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the request that repeats a failed or canceled run. */
 public record RunRetry(ServiceContext context, RunRecord run) {
@@ -162,7 +159,7 @@ public record RunRetry(ServiceContext context, RunRecord run) {
 
     /** Returns whether an address has changed, or another DAG receives the run's values. */
     private boolean redirected(RunOrigin origin, DagArchive archive) {
-        Herd herd = context.need(Barn.class).image().herds().get(run.herd());
+        Herd herd = context.platformBarn().image().herds().get(run.herd());
         Map<String, Connection> now = herd == null ? Map.of() : herd.connections();
         boolean bound =
                 archive.dag().format() >= Dag.BOUND

@@ -9,12 +9,8 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeSettings;
 import io.runink.api.node.NodeLink;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import io.runink.support.AtomicFiles;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes this home match the cluster's settings. A file records the values that were last applied,

@@ -7,7 +7,7 @@ import io.runink.api.barn.SharedSettings;
 import io.runink.api.node.HomeSettings;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -5,7 +5,6 @@ import io.runink.api.node.HomeReplica;
 import io.runink.api.node.HomeSettings;
 import io.runink.service.ServiceError;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.runink.operations.state;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.json.Json;
-import io.runink.service.history.RunDefinition;
+import io.runink.service.run.RunDefinition;
 import io.runink.support.Sha256;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

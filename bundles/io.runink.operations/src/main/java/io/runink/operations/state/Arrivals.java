@@ -1,6 +1,6 @@
 package io.runink.operations.state;
 
-import io.runink.service.history.RunGroup;
+import io.runink.servicekit.history.RunGroup;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

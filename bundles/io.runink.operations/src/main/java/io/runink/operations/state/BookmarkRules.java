@@ -1,7 +1,7 @@
 package io.runink.operations.state;
 
-import io.runink.service.history.RunGroup.Period;
-import io.runink.service.history.WriteEffect;
+import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.runink.operations.state;
 
 import io.runink.api.dag.Dag;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.history.RunDefinition;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskState;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowPart;
-import io.runink.service.history.RunDefinition;
+import io.runink.service.run.RunDefinition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

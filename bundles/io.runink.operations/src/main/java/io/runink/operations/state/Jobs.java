@@ -2,11 +2,11 @@ package io.runink.operations.state;
 
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scenario.WorkflowStep;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
-import io.runink.service.history.RunGroup;
-import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

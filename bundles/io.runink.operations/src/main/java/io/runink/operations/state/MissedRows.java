@@ -1,6 +1,6 @@
 package io.runink.operations.state;
 
-import io.runink.service.history.RunGroup.Period;
+import io.runink.servicekit.history.RunGroup.Period;
 import java.time.Instant;
 
 /**

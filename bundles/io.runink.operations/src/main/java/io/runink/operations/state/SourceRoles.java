@@ -5,7 +5,7 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
-import io.runink.service.history.WriteEffect;
+import io.runink.servicekit.history.WriteEffect;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.runink.operations.state;
 
 import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Triggers;
@@ -9,16 +8,15 @@ import io.runink.api.herd.Herd;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.Caller;
-import io.runink.service.Services;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
-import io.runink.service.history.RunGroup;
-import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.WriteEffect;
 import io.runink.support.home.FileKind;
-
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +49,7 @@ public final class StateReader {
         context.files().require(FileKind.DAGS);
         // Listing waits until the agent has ended the runs that a crash left open.
         var _ = context.runs().list();
-        BarnImage image = context.need(Barn.class).image();
+        BarnImage image = context.platformBarn().image();
         List<RunGroup> runs = List.copyOf(new StoredRuns(context).summarize(RunGroup.ALL).values());
         Jobs jobs =
                 new Jobs(expected(context, image, runs), runs, it -> footprints.of(context, it));
@@ -70,7 +68,7 @@ public final class StateReader {
             addActivity(context, image, jobs);
         }
         // In a cluster, a file may exist only on the node that wrote it.
-        if (context.need(Barn.class).alone()) {
+        if (context.platformBarn().alone()) {
             jobs.all().stream().filter(it -> !it.retired).forEach(StateReader::findDeleted);
         }
         footprints.sweep();

@@ -2,9 +2,9 @@ package io.runink.operations.state;
 
 import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunGroup;
-import io.runink.service.history.WriteEffect;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.runink.operations.workflow;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunOrigin;
@@ -16,10 +15,10 @@ import io.runink.api.workflow.WorkflowRules;
 import io.runink.api.workflow.Workflows;
 import io.runink.service.ProgressListener;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.workflow.WorkflowDetail;
 import io.runink.service.workflow.WorkflowDetail.WorkflowDependency;
 import io.runink.service.workflow.WorkflowDetail.WorkflowScenario;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -116,7 +115,7 @@ public record WorkflowCatalog(ServiceContext context) {
 
     /** Describes a workflow with its scenarios. */
     public WorkflowDetail describe(Workflow workflow) {
-        return describe(workflow, context.need(Barn.class).image());
+        return describe(workflow, context.platformBarn().image());
     }
 
     private WorkflowDetail describe(Workflow workflow, BarnImage image) {

@@ -15,13 +15,8 @@ import io.runink.barn.state.testing.InMemoryLinks;
 import io.runink.service.Caller;
 import io.runink.service.Workspace;
 import io.runink.service.access.SecretService;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.testing.FakeServices;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.testing.FakeServices;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -31,6 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ForwardingTest {
     @TempDir Path home;

@@ -18,7 +18,7 @@ import io.runink.service.plugin.ConfigService.ResetSetting;
 import io.runink.service.plugin.ConfigService.Setting;
 import io.runink.service.plugin.ConfigService.SettingQuery;
 import io.runink.service.plugin.PluginService;
-import io.runink.service.testing.FakeBarn;
+import io.runink.servicekit.testing.FakeBarn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

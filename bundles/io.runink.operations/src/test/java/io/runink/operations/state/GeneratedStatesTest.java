@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.operations.state.SimulatedPipeline.Reads;
 import io.runink.operations.state.SimulatedPipeline.Shape;
-import io.runink.service.history.RunDefinition;
-import io.runink.service.history.WriteEffect;
 import io.runink.service.refresh.DatasetState;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;

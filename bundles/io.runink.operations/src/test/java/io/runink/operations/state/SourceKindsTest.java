@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.dag.Node;
 import io.runink.operations.state.SimulatedPipeline.Reads;
 import io.runink.operations.state.SimulatedPipeline.Shape;
-import io.runink.service.history.WriteEffect;
+import io.runink.servicekit.history.WriteEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -7,21 +7,20 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.InternalPurpose;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.preview.InternalPipeline;
-import io.runink.service.AccessControl;
 import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
-import io.runink.service.Services;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.herd.ConnectionTrials;
+import io.runink.servicekit.AccessControl;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.spi.connector.Catalogue;
 import io.runink.spi.trial.TrialLocation;
 import io.runink.support.run.TrialOption;
@@ -58,7 +57,7 @@ public final class DefaultConnectionTrials implements ConnectionTrials {
         context.require(Action.CONTRACT_WRITE, herd.name());
         String scheme = Objects.requireNonNull(herd.connections().get(request.name())).scheme();
         boolean storage =
-                context.need(Plugins.class)
+                context.plugins()
                         .descriptor(scheme, "sink")
                         .orElseThrow(() ->
                                 ConnectionError.NO_TRIALS.exception(

@@ -2,8 +2,8 @@ package io.runink.preview.scenario;
 
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.EnvironmentFile;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.herd.HerdService;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,9 @@
 package io.runink.preview.scenario;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.error.RuninkException;
 import io.runink.api.secret.SecretStore;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class PseudonymSecret {
         if (contracts.stream()
                         .flatMap(it -> it.fields().stream())
                         .noneMatch(it -> NAME.equals(it.maskKey()))
-                || context.need(Barn.class)
+                || context.platformBarn()
                         .image()
                         .governance()
                         .vault(herd)

@@ -3,7 +3,7 @@ package io.runink.preview.scenario;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.scenario.ScenarioStyle;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

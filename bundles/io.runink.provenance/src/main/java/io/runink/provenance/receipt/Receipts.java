@@ -8,11 +8,6 @@ import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
 import io.runink.ledger.VerifyingKey;
 import io.runink.service.InputFile;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
 import io.runink.service.provenance.ReceiptError;
 import io.runink.service.provenance.ReceiptService.OutputState;
 import io.runink.service.provenance.ReceiptService.OutputVerification;
@@ -22,10 +17,12 @@ import io.runink.service.provenance.ReceiptService.ReceiptSignature;
 import io.runink.service.provenance.ReceiptService.VerifiedOutput;
 import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
 import io.runink.support.Sha256;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -39,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Issues receipts of runs, and verifies outputs against them. */
 public record Receipts(ServiceContext context) {

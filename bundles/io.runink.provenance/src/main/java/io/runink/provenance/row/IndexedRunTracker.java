@@ -5,15 +5,14 @@ import io.runink.api.dag.Node;
 import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.plugin.Plugin;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.LostRows;
 import io.runink.service.provenance.RowTracking.RunTracker;
 import io.runink.service.provenance.RowTracking.TrackedRow;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,8 +72,7 @@ public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
         for (List<SourceRowOutcome.Place> places : files.values()) {
             String output = places.getFirst().output();
             boolean mixed =
-                    RowPath.mixes(
-                            dag, source.name(), output, context.need(Plugins.class).installed());
+                    RowPath.mixes(dag, source.name(), output, context.plugins().installed());
             OutputFile file = places.getFirst().written();
             for (TrackedRow it : file == null ? external(places) : written(file, places)) {
                 written.add(it.withMixed(mixed));
@@ -205,7 +203,7 @@ public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
                                         .map(RowSearch.Found::line)
                                         .collect(Collectors.toSet()));
         BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-        Collection<Plugin> plugins = context.need(Plugins.class).installed();
+        Collection<Plugin> plugins = context.plugins().installed();
         boolean mixed =
                 dag.nodes(Node.Source.class)
                         .anyMatch(it -> RowPath.mixes(dag, it.name(), output, plugins));

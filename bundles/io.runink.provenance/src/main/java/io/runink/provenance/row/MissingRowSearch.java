@@ -14,10 +14,6 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.MissingRows;
 import io.runink.service.provenance.RowProvenance.RowLoss;
@@ -25,9 +21,10 @@ import io.runink.service.provenance.RowProvenance.RowOutcome;
 import io.runink.service.provenance.RowVerdict;
 import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunFilter;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a row is missing. It searches the sources for the row, and then looks it up in the

@@ -4,11 +4,10 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.provenance.RowProvenance.RowExplanation;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -8,14 +8,11 @@ import io.runink.api.origin.RowPart;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.SourceRow;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -30,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks rows up in the row index and dead-letter queue of a run.

@@ -6,19 +6,18 @@ import io.runink.api.dag.Node;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowOrigin;
 import io.runink.api.origin.RowPart;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.service.DataValue;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.RowProvenance.RowExplanation;
 import io.runink.service.provenance.RowProvenance.RowRoute;
 import io.runink.service.provenance.RowProvenance.SourceRow;
 import io.runink.service.provenance.RowVerdict;
 import io.runink.service.quarantine.DeadLetter;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -196,6 +195,6 @@ public record RowExplainer(ServiceContext context) {
     }
 
     private RowRoute route(RunRecord run, Dag dag, String from, String to) {
-        return RowPath.of(dag, from, to, context.need(Plugins.class).installed(), run.report());
+        return RowPath.of(dag, from, to, context.plugins().installed(), run.report());
     }
 }

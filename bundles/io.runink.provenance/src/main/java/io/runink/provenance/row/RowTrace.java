@@ -8,16 +8,14 @@ import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowOrigin;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.Plugin;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.preview.RowSearch;
-
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -51,7 +49,7 @@ record RowTrace(
     void explain(Map<RowSearch.Found, SourceRowOutcome> fates) throws IOException {
         Dag dag = archive.dag();
         TracedDag traced = TracedDag.of(dag, scope);
-        Collection<Plugin> plugins = context.need(Plugins.class).installed();
+        Collection<Plugin> plugins = context.plugins().installed();
         try (TemporaryFolder folder = InternalRuns.scratch(context)) {
             InternalRuns runs = new InternalRuns(context, InternalPurpose.COMPARISON);
             Path queue = folder.path().resolve("rejected.json");

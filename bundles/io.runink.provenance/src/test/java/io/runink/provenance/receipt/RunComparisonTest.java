@@ -11,7 +11,7 @@ import io.runink.api.run.RunReport.InputFile;
 import io.runink.api.run.RunStatus;
 import io.runink.service.provenance.ReceiptService.ComparedDataset;
 import io.runink.service.provenance.ReceiptService.ComparisonResult;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,8 @@ final class RunComparisonTest {
                                 "output",
                                 "out",
                                 ComparisonResult.DIFFERS,
-                                "not repeatable to the byte: SQL in 'query' may use several threads"));
+                                "not repeatable to the byte: SQL in 'query' may use several"
+                                        + " threads"));
     }
 
     private static Dag query(String sql) {

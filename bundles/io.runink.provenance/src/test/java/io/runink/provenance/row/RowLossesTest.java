@@ -11,7 +11,7 @@ import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.service.provenance.RowProvenance;
 import io.runink.service.provenance.RowVerdict;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.runink.provenance.row;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

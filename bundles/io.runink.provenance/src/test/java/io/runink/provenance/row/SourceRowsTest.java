@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.dag.Dag;
 import io.runink.service.provenance.RowProvenance.RowRoute;
 import io.runink.service.provenance.RowProvenance.SourceRow;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,15 +4,12 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.WrittenRows;
 import io.runink.service.quarantine.DeadLetter;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rejected rows of a run: the copy in the home, or else the file that the run wrote.

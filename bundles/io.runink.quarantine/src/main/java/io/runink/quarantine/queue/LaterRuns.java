@@ -5,23 +5,19 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.run.Runs;
 import io.runink.api.table.Tables;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
-import io.runink.service.history.RunGroup;
-import io.runink.service.history.WriteEffect;
 import io.runink.service.quarantine.QuarantineService.RowState;
 import io.runink.service.run.RunCatalog;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.WriteEffect;
 import java.nio.file.Files;
 import java.util.BitSet;
 import java.util.Collections;
@@ -35,6 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the run that supersedes rejected rows. That run has loaded each row, has found it removed,
@@ -189,7 +186,7 @@ public final class LaterRuns {
     }
 
     private boolean replaces(Node.Sink sink) {
-        return WriteEffect.of(sink, context.need(Plugins.class)).replaces();
+        return WriteEffect.of(sink, context.plugins()).replaces();
     }
 
     private boolean wholeTable(Node.Source source) {
@@ -203,6 +200,6 @@ public final class LaterRuns {
 
     private Optional<ConnectorDescriptor> connector(String uri) {
         return DatasetUri.parse(uri)
-                .flatMap(it -> context.need(Plugins.class).descriptor(it.scheme(), "source"));
+                .flatMap(it -> context.plugins().descriptor(it.scheme(), "source"));
     }
 }

@@ -1,15 +1,10 @@
 package io.runink.quarantine.queue;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.history.RunGroup;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
 import io.runink.service.quarantine.QuarantineService.QuarantineGroup;
@@ -21,7 +16,10 @@ import io.runink.service.quarantine.QuarantineService.UnavailableQueue;
 import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
-
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.history.RunGroup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -109,7 +107,7 @@ public final class QuarantineCounter {
         Map<String, RunRecord> all = new TreeMap<>();
         context.runs().list().forEach(it -> all.put(it.run(), it));
         // The home has no file for a queue in a bucket, so only the history can list it.
-        if (context.need(Barn.class).image().herds().values().stream()
+        if (context.platformBarn().image().herds().values().stream()
                 .flatMap(it -> it.connections().values().stream())
                 .anyMatch(it -> it.scheme().equals("s3"))) {
             new PastRuns(context)

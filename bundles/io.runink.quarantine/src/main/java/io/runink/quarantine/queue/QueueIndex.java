@@ -1,22 +1,18 @@
 package io.runink.quarantine.queue;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
-import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunDefinition;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunCatalog;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.history.EndedRun;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
-
-import org.jspecify.annotations.Nullable;
-
 import java.lang.ref.SoftReference;
 import java.util.BitSet;
 import java.util.Collection;
@@ -32,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes the quarantine directory for all herds, so that a run need not read the files and records
@@ -120,7 +117,7 @@ public final class QueueIndex {
     /** Adds the files of runs that have ended, forgets expired ones, and returns this index. */
     public synchronized QueueIndex update(ServiceContext context) {
         // The image is read first, because the files of a run are complete before it ends.
-        Map<String, RunRecord> recent = context.need(Barn.class).image().runs();
+        Map<String, RunRecord> recent = context.platformBarn().image().runs();
         // A file that is indexed before the queues that it refers to would have no effect.
         if (!context.files().isCurrent(FileKind.QUARANTINE)) {
             return this;

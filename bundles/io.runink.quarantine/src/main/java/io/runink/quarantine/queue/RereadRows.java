@@ -1,8 +1,8 @@
 package io.runink.quarantine.queue;
 
 import io.runink.json.Json;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.run.KeyTracking;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,12 +12,11 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.table.Tables;
 import io.runink.quarantine.queue.QueueIndex;
 import io.runink.quarantine.queue.RejectingRun;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.DatasetUris;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.history.RunDefinition;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;

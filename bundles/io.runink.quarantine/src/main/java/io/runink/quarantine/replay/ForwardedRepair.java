@@ -4,25 +4,23 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.InputFile;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
-import io.runink.service.forward.ForwardedCall;
-import io.runink.service.forward.Forwarder;
 import io.runink.service.quarantine.QuarantineService.FixResult;
 import io.runink.service.quarantine.QuarantineService.RepairRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayResult;
 import io.runink.service.quarantine.QuarantineService.SubmittedReplay;
 import io.runink.service.run.RunResult;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.Forwarder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Repairs rows on a voting node, because a worker cannot encrypt the corrections. */
 public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {

@@ -1,7 +1,6 @@
 package io.runink.quarantine.replay;
 
 import io.runink.api.dag.Dag;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -14,10 +13,10 @@ import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RereadRows;
 import io.runink.quarantine.queue.RowResolutions;
 import io.runink.quarantine.queue.RowSelection;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
 import io.runink.service.quarantine.DeadLetter;
 import io.runink.service.quarantine.QuarantineService.RowFilter;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -101,9 +100,7 @@ public final class KeyedQueue {
     static Map<String, KeyedSource> sources(
             ServiceContext context, RunRecord run, Optional<Dag> dag) {
         return dag.map(Bindings.of(run)::effective)
-                .map(it ->
-                        KeyedSource.all(
-                                RowFlow.of(it, context.need(Plugins.class), it, run.report())))
+                .map(it -> KeyedSource.all(RowFlow.of(it, context.plugins(), it, run.report())))
                 .orElse(Map.of());
     }
 

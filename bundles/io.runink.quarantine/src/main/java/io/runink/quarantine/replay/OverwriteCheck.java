@@ -8,7 +8,6 @@ import io.runink.api.dag.ParameterBinding;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
@@ -18,10 +17,9 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.table.Tables;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.RejectingRun;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.context.StoredRuns;
 import io.runink.service.run.RunFilter;
-
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -338,7 +336,7 @@ final class OverwriteCheck {
         String uri = sink.uri();
         Optional<DatasetUri> dataset = DatasetUri.parse(uri).filter(it -> !it.discards());
         Optional<ConnectorDescriptor> remote =
-                dataset.flatMap(it -> context.need(Plugins.class).descriptor(it.scheme(), "sink"))
+                dataset.flatMap(it -> context.plugins().descriptor(it.scheme(), "sink"))
                         .filter(ConnectorDescriptor::remote);
         return remote.isPresent()
                 ? remote.get().remote(uri, sink.options()).map(RemoteUri::toString)

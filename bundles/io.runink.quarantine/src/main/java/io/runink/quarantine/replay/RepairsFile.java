@@ -9,10 +9,9 @@ import io.runink.json.Json;
 import io.runink.quarantine.queue.DeadLetterQueue;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.RejectingRun;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.Sha256;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.runink.quarantine.replay;
 
 import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DatasetUri;
@@ -29,16 +28,13 @@ import io.runink.quarantine.queue.QueueIndex;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RowSelection;
 import io.runink.quarantine.queue.RowSet;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.quarantine.DeadLetter;
 import io.runink.service.quarantine.QuarantineService.RepairRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayScope;
 import io.runink.service.quarantine.QuarantineService.RowFilter;
 import io.runink.service.registry.DagRegistry;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A replay that was verified neither to lose nor to duplicate rows. */
 public final class ReplayPlan {
@@ -80,7 +77,7 @@ public final class ReplayPlan {
         this.bindings = bindings();
         this.dag = bindings.effective(archive.dag());
         this.workspace = origin == null ? context.workspace().root() : Path.of(origin.workspace());
-        Plugins plugins = context.need(Plugins.class);
+        Plugins plugins = context.plugins();
         Dag executed = rejecting.map(Bindings.of(run.run())::effective).orElse(dag);
         RunReport report = rejecting.isPresent() ? run.run().report() : null;
         RowFlow before = RowFlow.of(executed, plugins, executed, report);
@@ -205,7 +202,7 @@ public final class ReplayPlan {
     private void requireLabels() {
         Placement placement = dag.placement();
         String node = context.barn().node();
-        NodeState state = context.need(Barn.class).image().nodes().get(node);
+        NodeState state = context.platformBarn().image().nodes().get(node);
         if (placement == null || state == null) {
             return;
         }

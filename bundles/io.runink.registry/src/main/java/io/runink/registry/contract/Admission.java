@@ -2,7 +2,6 @@ package io.runink.registry.contract;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Contract;
@@ -20,10 +19,10 @@ import io.runink.api.herd.Herd;
 import io.runink.api.run.RunMonitor;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
-import io.runink.service.context.BoundDatasets;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractVersion;
+import io.runink.servicekit.context.BoundDatasets;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public final class Admission {
         this.dag = dag;
         this.digest = digest;
         this.proposing = proposing;
-        this.image = context.need(Barn.class).image();
+        this.image = context.platformBarn().image();
         // A run resolves its herd among those that the caller sees, so this must do the same.
         List<Herd> unnamed = context.barn().image().unnamed();
         this.herd =

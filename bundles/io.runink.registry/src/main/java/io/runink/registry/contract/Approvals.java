@@ -2,13 +2,12 @@ package io.runink.registry.contract;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Principal;
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.error.Problem;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractVersion;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -152,7 +151,7 @@ public final class Approvals {
                                     + "'"));
         }
         Contract contract = contracts.contract(proposal);
-        HerdVersions versions = HerdVersions.of(context.need(Barn.class).image(), proposal.herd());
+        HerdVersions versions = HerdVersions.of(context.platformBarn().image(), proposal.herd());
         return new RecordedContracts(context, proposal.herd())
                 .record(contract, versions.last(id), true);
     }

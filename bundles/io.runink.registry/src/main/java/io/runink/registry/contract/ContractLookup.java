@@ -6,8 +6,8 @@ import io.runink.api.contract.ContractReader;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractRegistry;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 
 /**

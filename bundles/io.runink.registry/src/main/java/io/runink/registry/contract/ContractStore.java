@@ -5,9 +5,8 @@ import io.runink.api.node.HomeReplica;
 import io.runink.json.ContractHash;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.file.AtomicFile;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -11,7 +11,7 @@ import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DatasetName;
 import io.runink.json.Json;
-import io.runink.service.context.BoundDatasets;
+import io.runink.servicekit.context.BoundDatasets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

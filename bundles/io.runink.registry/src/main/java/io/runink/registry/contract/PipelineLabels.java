@@ -6,12 +6,11 @@ import io.runink.api.flow.ColumnFlow;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.plugin.StepDescriptor;
-import io.runink.service.context.BoundDatasets;
-import io.runink.service.context.InheritedKeys;
-import io.runink.service.context.InheritedLabels;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.BoundDatasets;
+import io.runink.servicekit.context.InheritedKeys;
+import io.runink.servicekit.context.InheritedLabels;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +33,7 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
             Dag compiled,
             BoundDatasets datasets) {
         Dag dag = datasets.selecting(compiled);
-        Function<String, Optional<StepDescriptor>> steps =
-                ColumnFlow.installed(context.need(Plugins.class));
+        Function<String, Optional<StepDescriptor>> steps = ColumnFlow.installed(context.plugins());
         ColumnLabels declared = new ColumnLabels(ColumnFlow.of(dag, steps));
         List<DatasetLabel> known =
                 new ArrayList<>(DatasetLabel.declaredBy(declared, datasets.patterns()));

@@ -1,7 +1,6 @@
 package io.runink.registry.contract;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
@@ -11,13 +10,13 @@ import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.log.DecisionLog;
 import io.runink.service.access.DecisionEntry;
-import io.runink.service.context.BoundDatasets;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.lineage.ColumnProtection;
 import io.runink.service.lineage.ColumnProtection.ExemptionApproval;
 import io.runink.service.lineage.ColumnProtection.ProtectionState;
 import io.runink.service.registry.ContractVersion;
+import io.runink.servicekit.context.BoundDatasets;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ public final class ProtectionReport {
         this.herd = herd;
         this.dag = dag;
         this.contracts = new RecordedContracts(context, herd);
-        this.versions = HerdVersions.of(context.need(Barn.class).image(), herd);
+        this.versions = HerdVersions.of(context.platformBarn().image(), herd);
         this.labels = PipelineLabels.of(context, contracts, versions, dag, datasets).columns();
     }
 

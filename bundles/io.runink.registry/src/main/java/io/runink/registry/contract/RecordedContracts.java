@@ -13,8 +13,8 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractVersion;
+import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +104,7 @@ public record RecordedContracts(ServiceContext context, String herd) {
                             var _ = context.replica().sync();
                             return stored.get();
                         });
-        if (local.isPresent() || context.need(Barn.class).image().nodes().isEmpty()) {
+        if (local.isPresent() || context.platformBarn().image().nodes().isEmpty()) {
             return local;
         }
         // Files are not replicated while a node is older, or before their node has imported them.
@@ -150,7 +150,7 @@ public record RecordedContracts(ServiceContext context, String herd) {
      * if the clock of this node is behind.
      */
     private ContractVersion submit(Contract contract, String version, ContractBasis basis) {
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         BarnImage image = barn.image();
         Instant stamp = Instant.now();
         for (ContractVersion it : ContractVersion.all(image)) {

@@ -18,10 +18,10 @@ import io.runink.api.plugin.Plugins;
 import io.runink.service.InputFile;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ public final class DagUploads {
      */
     private boolean remote(Node node, String uri) {
         String direction = node instanceof Node.Source ? "source" : "sink";
-        Plugins plugins = context.need(Plugins.class);
+        Plugins plugins = context.plugins();
         return DatasetUri.parse(uri)
                 .flatMap(it -> plugins.descriptor(it.scheme(), direction))
                 .filter(ConnectorDescriptor::remote)

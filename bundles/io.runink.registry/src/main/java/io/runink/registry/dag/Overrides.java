@@ -6,10 +6,9 @@ import io.runink.api.dag.Node;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
-import io.runink.api.plugin.Plugins;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +84,7 @@ public final class Overrides {
 
     /** Returns whether URIs of a scheme start with a host instead of a path. */
     private boolean remote(String scheme) {
-        return context.need(Plugins.class).installed().stream()
+        return context.plugins().installed().stream()
                 .flatMap(it -> it.connectors().stream())
                 .anyMatch(it -> it.scheme().equals(scheme) && it.remote());
     }

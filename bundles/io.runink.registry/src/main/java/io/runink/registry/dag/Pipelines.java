@@ -8,13 +8,14 @@ import io.runink.api.herd.Herd;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagRegistry.CompiledScenario;
 import io.runink.service.registry.ExecutablePipeline;
 import io.runink.service.registry.PipelineSource;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.home.DagFiles;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,7 @@ public record Pipelines(ServiceContext context) {
                     .inHerd(context.caller().herd());
         }
         // The digest becomes part of a file name.
-        if (!DagStore.isDigest(source.digest())) {
+        if (!DagFiles.isDigest(source.digest())) {
             throw ServiceError.WRONG_USAGE.exception(
                     "'" + source.digest() + "' is not the digest of a DAG",
                     "specify 'sha256:' and 64 hexadecimal digits");

@@ -10,12 +10,10 @@ import io.runink.registry.dag.DagUploads;
 import io.runink.registry.plan.ProjectState;
 import io.runink.registry.plan.SharedDatasets;
 import io.runink.service.Revision;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.deploy.ApplyError;
 import io.runink.service.deploy.DeployRequest;
 import io.runink.service.deploy.DeploymentDetail;
 import io.runink.service.deploy.DeploymentService;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.PlanFinding;
 import io.runink.service.plan.PlanService;
@@ -23,6 +21,8 @@ import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectPlan;
 import io.runink.service.workspace.DraftService.Draft;
 import io.runink.service.workspace.DraftService.DraftPlan;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -119,7 +119,7 @@ public final class DraftDeployment {
 
     public DeploymentDetail deploy(String revision) {
         // This precedes the checks, so that the Barn detects any change that they have missed.
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         String basis = barn.upgraded() ? Revision.of(barn.image().basis(bundle.herd())) : null;
         DraftPlan plan = plan(false);
         List<Problem> errors =

@@ -3,9 +3,8 @@ package io.runink.registry.evolution;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.context.ServiceContext;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

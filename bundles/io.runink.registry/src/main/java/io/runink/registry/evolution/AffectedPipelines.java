@@ -9,11 +9,10 @@ import io.runink.api.error.Outcome;
 import io.runink.api.evolution.Comparison;
 import io.runink.api.evolution.ContractComparer;
 import io.runink.api.evolution.Kept;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.ContractDifferences.AffectedPipeline;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

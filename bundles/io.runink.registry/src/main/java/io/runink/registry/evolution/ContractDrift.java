@@ -1,7 +1,6 @@
 package io.runink.registry.evolution;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.ContractReader;
@@ -26,18 +25,15 @@ import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TextFile;
 import io.runink.service.preview.ArrivedData;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.service.registry.DriftReport;
-import io.runink.service.workspace.WorkspaceFiles;
-
-import org.jspecify.annotations.Nullable;
-
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.file.WorkspaceSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +44,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a contract with a dataset. */
 public final class ContractDrift {
@@ -223,7 +220,7 @@ public final class ContractDrift {
             return Stream.concat(
                             ScenarioSources.all(context).stream()
                                     .flatMap(it -> it.contracts().stream()),
-                            WorkspaceFiles.find(context.workspace().root()).contracts().stream())
+                            WorkspaceSearch.find(context.workspace().root()).contracts().stream())
                     .distinct()
                     .toList();
         }
@@ -320,7 +317,7 @@ public final class ContractDrift {
         if (used == null || !used.contains(source.uri())) {
             return new Data(herd, uri(run, source), source.options(), other);
         }
-        Herd its = context.need(Barn.class).image().herds().get(run.herd());
+        Herd its = context.platformBarn().image().herds().get(run.herd());
         Connection now = its == null ? null : its.connections().get(name);
         if (now != null && !now.location().equals(used.location())) {
             throw ConnectionError.ADDRESS_CHANGED.exception(

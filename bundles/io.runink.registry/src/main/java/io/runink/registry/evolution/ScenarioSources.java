@@ -4,9 +4,9 @@ import io.runink.api.dag.Dag;
 import io.runink.api.error.Outcome;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.TextFile;
-import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.TextFile;
+import io.runink.servicekit.file.WorkspaceSearch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ record ScenarioSources(String file, String name, List<String> contracts, boolean
     static List<ScenarioSources> all(ServiceContext context) {
         Path root = context.workspace().root();
         List<ScenarioSources> all = new ArrayList<>();
-        for (String file : WorkspaceFiles.find(root).scenarios()) {
+        for (String file : WorkspaceSearch.find(root).scenarios()) {
             if (context.need(ScenarioReader.class)
                             .read(file, TextFile.read(root.resolve(file), file))
                     instanceof Outcome.Done<List<Scenario>> done) {
@@ -57,7 +57,7 @@ record ScenarioSources(String file, String name, List<String> contracts, boolean
         if (!contracts.isEmpty()) {
             return List.of();
         }
-        return WorkspaceFiles.find(context.workspace().root()).contracts().stream()
+        return WorkspaceSearch.find(context.workspace().root()).contracts().stream()
                 .filter(it -> compiled(dag, it))
                 .toList();
     }

@@ -25,13 +25,13 @@ import io.runink.registry.dag.Pipelines;
 import io.runink.service.DataValue;
 import io.runink.service.ServiceError;
 import io.runink.service.cluster.EngineService;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagDescription;
 import io.runink.service.registry.DagDescription.EdgeGuarantees;
 import io.runink.service.registry.DagDescription.RuleGuarantee;
 import io.runink.service.registry.DagDescription.ScenarioSource;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public record DagExplainer(ServiceContext context, DagRegistry.DagQuery query) {
             Dag compiled, String digest, List<String> bindings, @Nullable ScenarioSource source) {
         Herd herd = herd(compiled.herd(), digest);
         Dag dag = withValues(connected(compiled, herd), herd);
-        Plugins plugins = context.need(Plugins.class);
+        Plugins plugins = context.plugins();
         List<Plugin> installed = plugins.installed();
         Plan plan =
                 context.value(

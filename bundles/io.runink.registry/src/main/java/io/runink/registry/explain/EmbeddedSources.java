@@ -1,7 +1,7 @@
 package io.runink.registry.explain;
 
-import io.runink.service.file.AtomicFile;
 import io.runink.service.registry.DagDescription.ScenarioSource;
+import io.runink.servicekit.file.AtomicFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package io.runink.registry.plan;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
@@ -16,11 +15,11 @@ import io.runink.api.herd.Herd;
 import io.runink.api.plugin.Plugins;
 import io.runink.registry.dag.DagUploads;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
 import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.ProjectBundle;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +68,7 @@ public final class ProjectState {
         this.context = context;
         this.bundle = bundle;
         this.prune = prune;
-        this.image = context.need(Barn.class).image();
+        this.image = context.platformBarn().image();
         this.herd = bundle.herd(image);
         this.store = new DagStore(context.kernel().home());
         List<Problem> problems = ProjectBundle.nameProblems(bundle.members(), bundle.manual());
@@ -307,7 +306,7 @@ public final class ProjectState {
 
     /** Only the client parses the environment file. With a file's scheme, an address is a path. */
     private void requireExternal(String name, Connection connection) {
-        Plugins plugins = context.need(Plugins.class);
+        Plugins plugins = context.plugins();
         List<Boolean> remote =
                 Stream.of("source", "sink")
                         .flatMap(it -> plugins.descriptor(connection.scheme(), it).stream())

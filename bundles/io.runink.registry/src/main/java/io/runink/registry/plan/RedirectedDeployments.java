@@ -1,6 +1,5 @@
 package io.runink.registry.plan;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
@@ -11,9 +10,9 @@ import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
 import io.runink.registry.dag.DagRecorder;
 import io.runink.service.ServiceError;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.registry.DagRegistry.AdmissionRequest;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class RedirectedDeployments {
      */
     public RedirectedDeployments(ServiceContext context, Herd next, Set<String> replaced) {
         this.next = next;
-        BarnImage image = context.need(Barn.class).image();
+        BarnImage image = context.platformBarn().image();
         Herd stored = image.herds().get(next.name());
         if (stored != null && !Objects.equals(stored.environment(), next.environment())) {
             image.automation().deployments(next.name()).stream()

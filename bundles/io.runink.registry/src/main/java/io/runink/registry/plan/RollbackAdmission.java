@@ -1,6 +1,5 @@
 package io.runink.registry.plan;
 
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
@@ -11,11 +10,11 @@ import io.runink.api.herd.Herd;
 import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
 import io.runink.registry.dag.DagRecorder;
-import io.runink.service.context.DagStore;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.plan.PlanFinding;
 import io.runink.service.plan.PlanService;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.util.List;
 
@@ -53,7 +52,7 @@ public record RollbackAdmission(ServiceContext context, PlanService.Readmission 
                         restored.digest(),
                         Destination.of(herd, it),
                         false);
-        BarnImage image = context.need(Barn.class).image();
+        BarnImage image = context.platformBarn().image();
         Deployed deployed =
                 image.automation().deployments().get(Deployment.key(herd.name(), it.deployment()));
         // Each scenario of a workflow is compared with its own current version.

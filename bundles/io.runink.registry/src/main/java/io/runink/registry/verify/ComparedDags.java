@@ -18,7 +18,7 @@ import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.table.ReadGaps;
-import io.runink.service.context.DagStore;
+import io.runink.servicekit.context.DagStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

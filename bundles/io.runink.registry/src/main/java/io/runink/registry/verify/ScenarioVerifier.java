@@ -16,7 +16,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
@@ -24,13 +23,13 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.table.SinkColumns;
 import io.runink.registry.contract.PersonalColumns;
 import io.runink.service.ServiceError;
-import io.runink.service.context.InternalRuns;
-import io.runink.service.context.ServiceContext;
-import io.runink.service.file.AtomicFile;
-import io.runink.service.file.TemporaryFolder;
 import io.runink.service.verify.VerifyService.TargetCounts;
 import io.runink.service.verify.VerifyService.TargetVerdict;
 import io.runink.service.verify.VerifyService.VerifiedTarget;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ public final class ScenarioVerifier {
         this.context = context;
         this.request = request;
         this.dag = request.archive().dag();
-        Herd herd = context.need(Barn.class).image().herds().get(dag.herd());
+        Herd herd = context.platformBarn().image().herds().get(dag.herd());
         this.bound =
                 Bindings.of(
                                 Objects.requireNonNullElseGet(herd, () -> Herd.named("default")),
@@ -86,7 +85,7 @@ public final class ScenarioVerifier {
                                 request.outputs())
                         .partitioned(request.partition())
                         .effective(dag);
-        this.dags = new ComparedDags(dag, context.need(Plugins.class));
+        this.dags = new ComparedDags(dag, context.plugins());
         this.hidden = PersonalColumns.hidden(List.of(dag));
         boolean listed =
                 context.may(Action.CONTRACT_WRITE, dag.herd())
@@ -250,7 +249,7 @@ public final class ScenarioVerifier {
 
     private RunRequest request(DagArchive archive, Map<String, String> replaced, Path directory) {
         Dag derived = archive.dag();
-        Barn barn = context.need(Barn.class);
+        Barn barn = context.platformBarn();
         // The DAG is derived from an admitted one, so the caller needs no right to record it.
         if (barn.image().herds().containsKey(dag.herd())) {
             barn.submit(new BarnCommand.PutDag(dag.herd(), derived.scenario(), archive.digest()));

@@ -9,14 +9,13 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.table.ReadGaps;
 import io.runink.api.table.SinkColumns;
-import io.runink.service.context.PastRuns;
-import io.runink.service.context.ServiceContext;
 import io.runink.service.quarantine.DeadLetter;
 import io.runink.service.run.RunFilter;
 import io.runink.service.verify.VerifyService.TargetCounts;
 import io.runink.service.verify.VerifyService.TargetVerdict;
 import io.runink.service.verify.VerifyService.VerifiedTarget;
-
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

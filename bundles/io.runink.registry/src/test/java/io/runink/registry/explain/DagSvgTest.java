@@ -1,9 +1,9 @@
 package io.runink.registry.explain;
 
-import static io.runink.service.testing.SampleGraphs.WINDOW;
-import static io.runink.service.testing.SampleGraphs.dag;
-import static io.runink.service.testing.SampleGraphs.plan;
-import static io.runink.service.testing.SampleGraphs.small;
+import static io.runink.servicekit.testing.SampleGraphs.WINDOW;
+import static io.runink.servicekit.testing.SampleGraphs.dag;
+import static io.runink.servicekit.testing.SampleGraphs.plan;
+import static io.runink.servicekit.testing.SampleGraphs.small;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.dag.Edge;

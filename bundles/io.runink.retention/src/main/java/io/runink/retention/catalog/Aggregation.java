@@ -3,9 +3,6 @@ package io.runink.retention.catalog;
 import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
 import io.runink.service.run.RunAggregate;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the summary of one aggregate current. The summary of each month is stored separately, so a

@@ -1,7 +1,6 @@
 package io.runink.retention.catalog;
 
 import io.runink.support.SipHash;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,16 +2,14 @@ package io.runink.retention.catalog;
 
 import io.runink.json.Json;
 import io.runink.support.home.IndexFile;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the indexes and summaries of months. A failure to do so only makes the next start slower.

@@ -5,7 +5,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.runink.retention.catalog;
 
 import io.runink.service.run.RunKind;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

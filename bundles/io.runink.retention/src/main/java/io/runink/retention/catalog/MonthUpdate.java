@@ -2,7 +2,6 @@ package io.runink.retention.catalog;
 
 import io.runink.api.run.RunRecord;
 import io.runink.service.run.RunKind;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

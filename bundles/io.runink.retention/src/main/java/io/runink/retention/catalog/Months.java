@@ -1,13 +1,12 @@
 package io.runink.retention.catalog;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the index of each month, and compares it with the files before each use. Thread-safe. */
 final class Months {

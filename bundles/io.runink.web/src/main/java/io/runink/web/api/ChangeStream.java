@@ -2,10 +2,10 @@ package io.runink.web.api;
 
 import io.runink.json.Json;
 import io.runink.service.Caller;
-import io.runink.service.Services;
 import io.runink.service.gateway.ChangeFeed;
 import io.runink.service.gateway.ChangeFeed.ChangeEvent;
 import io.runink.service.gateway.ChangeFeed.Subscription;
+import io.runink.servicekit.Services;
 import io.runink.web.http.HttpCall;
 import io.runink.web.http.Response;
 import io.runink.web.http.WebError;

@@ -1,7 +1,7 @@
 package io.runink.web.operation;
 
 import io.runink.service.Caller;
-import io.runink.service.Services;
+import io.runink.servicekit.Services;
 
 /**
  * A method of a service.

@@ -29,7 +29,6 @@ import io.runink.service.cluster.RuntimeService;
 import io.runink.service.cluster.RuntimeService.RuntimeList;
 import io.runink.web.operation.Operation;
 import io.runink.web.operation.Resource;
-
 import java.util.List;
 
 /** Operations on nodes, engines, runtimes and the Barn. */

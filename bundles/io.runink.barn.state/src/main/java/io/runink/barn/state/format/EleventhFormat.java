@@ -9,7 +9,6 @@ import io.runink.api.barn.WorkflowChange;
 import io.runink.api.notice.Notice;
 import io.runink.api.notice.Receiver;
 import io.runink.barn.state.decision.DuplicateWork;
-
 import java.util.Set;
 import java.util.stream.Stream;
 

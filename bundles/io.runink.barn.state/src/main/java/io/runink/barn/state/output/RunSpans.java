@@ -5,11 +5,9 @@ import io.runink.api.barn.BarnRecord;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.task.TaskState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Records when runs read and write, from which the states of datasets follow. Has no effects. */
 public final class RunSpans {

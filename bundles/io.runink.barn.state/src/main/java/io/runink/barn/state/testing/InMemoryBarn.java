@@ -14,7 +14,6 @@ import io.runink.barn.state.ChangeLog;
 import io.runink.barn.state.LogEntry;
 import io.runink.barn.state.PolicyEnforcement;
 import io.runink.barn.state.State;
-
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;

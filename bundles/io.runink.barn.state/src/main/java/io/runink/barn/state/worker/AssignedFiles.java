@@ -4,15 +4,13 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a worker names only the files of its run. Other nodes rename them when they take over

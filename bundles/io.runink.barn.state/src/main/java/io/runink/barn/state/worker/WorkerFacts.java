@@ -9,9 +9,6 @@ import io.runink.api.plan.Assignment;
 import io.runink.json.Json;
 import io.runink.support.Sha256;
 import io.runink.support.home.FileKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which facts a restricted worker may change: its own settings, and the index entries of

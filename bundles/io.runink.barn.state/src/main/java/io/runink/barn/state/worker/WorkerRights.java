@@ -11,9 +11,6 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskChange;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.output.RunSpans;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -23,6 +20,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which commands a restricted worker may send: those about itself, and about the runs that

@@ -15,19 +15,17 @@ import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
 import io.runink.json.Json;
 import io.runink.support.Sha256;
-
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 final class WorkerRightsTest {
     private static final String OWN = "20260101-000000-0000a";
@@ -51,7 +49,12 @@ final class WorkerRightsTest {
                 new BarnCommand.Assign(
                         new Assignment(run, node, Samples.assignment(run).plan(), 0)
                                 .resolved(
-                                        new TreeMap<>(Map.of("out", "csv:///w/" + node + ".csv")),
+                                        new TreeMap<>(
+                                                Map.of(
+                                                        "out",
+                                                        "csv:///w/" + node + ".csv",
+                                                        "a",
+                                                        "csv:///out/a")),
                                         "/w")));
     }
 

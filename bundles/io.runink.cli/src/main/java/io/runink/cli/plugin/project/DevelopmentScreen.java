@@ -12,7 +12,7 @@ import io.runink.cli.run.OutputPreview;
 import io.runink.cli.run.RunScreen;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.service.build.BuildResult;
+import io.runink.servicekit.build.BuildResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.Program;
 import io.runink.api.dag.TaskNode;
-import io.runink.service.testing.Samples;
+import io.runink.servicekit.testing.Samples;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

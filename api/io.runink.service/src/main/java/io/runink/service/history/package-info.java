@@ -1,9 +1,0 @@
-/** Summaries of the run history that are updated incrementally. */
-@Export
-@Version("1.0.0")
-@NullMarked
-package io.runink.service.history;
-
-import org.jspecify.annotations.NullMarked;
-import org.osgi.annotation.bundle.Export;
-import org.osgi.annotation.versioning.Version;

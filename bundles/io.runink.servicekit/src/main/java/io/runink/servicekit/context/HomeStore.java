@@ -1,0 +1,155 @@
+package io.runink.servicekit.context;
+
+import io.runink.api.run.RunMonitor;
+import io.runink.api.run.RunRecord;
+import io.runink.service.ServiceError;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.home.DagFiles;
+import io.runink.support.home.FileKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes the governance files of a home, by kind and name. Callers use the same methods
+ * whether the home is standalone, replicates its files, or fetches them from other nodes because
+ * one of those is too old to replicate.
+ */
+public record HomeStore(ServiceContext context) {
+
+    /** Follows a directory among the missing files until a node has imported its older files. */
+    private static final String NOT_IMPORTED = "/(node ";
+
+    /** Returns the path of a file, which may be absent or outdated on this node. */
+    public Path path(FileKind kind, String name) {
+        return kind.in(context.kernel().home()).resolve(name);
+    }
+
+    /** Brings this home up to date, and returns whether it has all replicated files of a kind. */
+    public boolean isCurrent(FileKind kind) {
+        return context.replica().sync().stream().noneMatch(kind::contains);
+    }
+
+    /** Returns whether other nodes may have files of a kind that this home lacks. */
+    public boolean isPartial(FileKind kind) {
+        return !alone() && (!replicated() || !isCurrent(kind));
+    }
+
+    /** Brings this home up to date, and throws if it lacks a replicated file of these kinds. */
+    public void require(FileKind... kinds) {
+        requireAll(path -> Stream.of(kinds).anyMatch(it -> it.contains(path)));
+    }
+
+    /** Like {@link #require(FileKind...)}, for the files whose names contain a text. */
+    public void require(FileKind kind, String text) {
+        requireAll(path -> kind.contains(path) && path.contains(text));
+    }
+
+    private void requireAll(Predicate<String> paths) {
+        long missing = context.replica().sync().stream().filter(paths).count();
+        if (missing > 0) {
+            // The paths are omitted: they can name runs and contracts that the caller may not see.
+            throw ServiceError.FILES_MISSING.exception(
+                    "this node lacks "
+                            + missing
+                            + " of the replicated files that the request needs",
+                    "try again, or use another node; see 'runi barn status'");
+        }
+    }
+
+    /** Brings all files of a run into this home. Throws if a replicated one is missing. */
+    public void fetch(RunRecord run) {
+        String dag = DagFiles.name(run.dagDigest());
+        requireAll(it -> it.contains(run.run()) || it.contains(dag));
+        if (run.status().ended()) {
+            fetchFromPeers(() -> context.runs().bring(run.run()));
+            if (Files.notExists(path(FileKind.LINEAGE, run.run() + ".jsonl"))) {
+                require(FileKind.LINEAGE, NOT_IMPORTED);
+            }
+        }
+    }
+
+    /** Brings at least one kind of the files of an ended run into this home. */
+    public void fetch(FileKind kind, String run) {
+        require(kind, run);
+        fetchFromPeers(() -> context.runs().bring(run));
+    }
+
+    /** Brings the logs of a run into this home, as far as they are no longer being written. */
+    void fetchLogs(RunRecord run) {
+        if (run.status().ended()) {
+            fetch(FileKind.LOGS, run.run());
+        } else {
+            require(FileKind.LOGS, run.run());
+        }
+    }
+
+    /** Returns the path of a DAG. The file is absent if it was deleted or no node supplies it. */
+    Path fetchDag(String digest) {
+        String name = DagFiles.name(digest);
+        Path jar = path(FileKind.DAGS, name);
+        if (Files.notExists(jar)) {
+            requireAll(it ->
+                    FileKind.DAGS.contains(it) && (it.contains(name) || it.contains(NOT_IMPORTED)));
+            fetchFromPeers(() -> context.need(RunMonitor.class).bringDag(digest));
+        }
+        return jar;
+    }
+
+    /**
+     * Brings lineage and DAGs into this home.
+     *
+     * @param latest fetches the most important runs, if they must be fetched one at a time
+     */
+    void fetchLineage(Runnable latest) {
+        require(FileKind.LINEAGE, FileKind.DAGS);
+        fetchFromPeers(latest);
+    }
+
+    private void fetchFromPeers(Runnable request) {
+        if (!replicated() && !alone()) {
+            request.run();
+        }
+    }
+
+    private boolean replicated() {
+        return context.replica().active();
+    }
+
+    private boolean alone() {
+        return context.platformBarn().alone();
+    }
+
+    /** Writes a file that has only one writer, on every node. */
+    public void write(FileKind kind, String name, byte[] content) {
+        Path file = path(kind, name);
+        AtomicFile.write(file, file.toString(), content);
+        context.replica().publish(List.of(file));
+    }
+
+    /**
+     * Replaces a file on every node, unless another node changes it concurrently.
+     *
+     * @param content computes the new content, and may read the current file
+     */
+    public void replace(FileKind kind, String name, Supplier<byte[]> content) {
+        Path file = path(kind, name);
+        context.replica()
+                .change(
+                        List.of(file),
+                        () -> {
+                            AtomicFile.write(file, file.toString(), content.get());
+                            return file;
+                        });
+    }
+
+    /** Deletes a file on every node. */
+    public void delete(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        context.replica().publish(List.of(file));
+    }
+}

@@ -1,0 +1,9 @@
+/** What the implementations of services share: service lookup and access control. */
+@Export
+@Version("1.0.0")
+@NullMarked
+package io.runink.servicekit;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;
