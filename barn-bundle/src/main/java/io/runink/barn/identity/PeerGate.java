@@ -20,6 +20,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.GroupInfoRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.Context;
@@ -208,7 +209,17 @@ public final class PeerGate implements ServerInterceptor, GrpcServices.Customize
     }
 
     private static boolean isListed(RaftPeerProto member, Roster roster) {
+        // Clients prefer these other addresses, so a worker could divert a voter's requests to
+        // itself.
+        if (member.getPriority() != 0
+                || !(member.getClientAddress()
+                                + member.getAdminAddress()
+                                + member.getDataStreamAddress())
+                        .isEmpty()) {
+            return false;
+        }
         return roster.named(member.getId().toStringUtf8())
+                .filter(it -> it.votes() != (member.getStartupRole() == RaftPeerRole.LISTENER))
                 .filter(it -> it.address().text().equals(member.getAddress()))
                 .isPresent();
     }

@@ -13,6 +13,8 @@ import io.runink.agent.runtime.NodeRuntimes;
 import io.runink.agent.wire.StreamServices;
 import io.runink.agent.wire.WireResponder;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.command.ServiceLookup;
 import io.runink.api.dag.DagCompiler;
@@ -204,7 +206,11 @@ public final class AgentComponent implements RunMonitor, NodeResponder {
 
     @Override
     public List<String> loggedElsewhere(String run) {
-        return barn.alone() ? List.of() : depot.logged(run);
+        if (barn.alone()) {
+            return List.of();
+        }
+        BarnImage image = barn.image();
+        return depot.logged(run, it -> Facts.speaksFor(it, run, image));
     }
 
     @Override

@@ -88,6 +88,10 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     @Override
     public WithdrawResult withdraw(Caller caller, WithdrawRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
+        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        if (forwarded.isPresent()) {
+            return forwarded.get().withdraw(request);
+        }
         RejectingRun run = RejectingRun.of(context, new PastRuns(context).require(request.run()));
         context.require(Action.RUN_RELEASE, run.run().herd());
         context.files().require(FileKind.QUARANTINE);

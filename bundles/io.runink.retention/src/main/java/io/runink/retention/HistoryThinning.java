@@ -8,33 +8,37 @@ import io.runink.api.run.RunReport;
 import io.runink.retention.Owners.Owner;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.retention.catalog.Repetitions;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.history.EndedRun;
 import io.runink.servicekit.history.RunGroup;
-import io.runink.support.AtomicFiles;
 import io.runink.support.run.KeyTracking;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,14 +48,18 @@ import java.util.stream.Stream;
  *
  * <p>Replays, erasures and dataset states conclude from the history that no other run has written
  * to a dataset. A record is therefore removed only if an earlier and a later one of its day show
- * the same work with the same outcome.
+ * the same work with the same outcome. Its span stays, because states also depend on when it ran.
  */
 record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica replica) {
 
     /** A deployment that runs at most hourly is not busy. Nor is a day that has been thinned. */
     private static final int QUIET_RUNS_PER_DAY = 24;
 
-    private record Candidate(String run, Instant ended, IndexedCatalog.Line line) {}
+    /** Two numbers of 19 digits, with their commas. */
+    private static final long SPAN_BYTES = 40;
+
+    private record Candidate(
+            String run, Instant ended, List<RunRecord.Span> spans, IndexedCatalog.Line line) {}
 
     /**
      * Thins the oldest days until no owner exceeds its share.
@@ -74,53 +82,77 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
-            Map<String, Set<String>> removed = new TreeMap<>();
-            for (var owned :
-                    day.lines()
+            List<List<Candidate>> series =
+                    day
+                            .lines()
                             .filter(it -> changeable.contains(it.file()))
                             .collect(Collectors.groupingBy(it -> Owner.of(it.kind())))
-                            .entrySet()) {
-                if (owned.getValue().size() > QUIET_RUNS_PER_DAY
-                        && sizes.getOrDefault(owned.getKey(), 0L) > share) {
-                    for (Candidate it : repetitions(owned.getValue())) {
-                        removed.computeIfAbsent(it.line().file(), _ -> new HashSet<>())
-                                .add(it.run());
-                        sizes.merge(owned.getKey(), (long) -it.line().bytes(), Long::sum);
-                    }
-                }
-            }
-            removed.forEach(this::remove);
+                            .entrySet()
+                            .stream()
+                            .filter(it ->
+                                    it.getValue().size() > QUIET_RUNS_PER_DAY
+                                            && sizes.getOrDefault(it.getKey(), 0L) > share)
+                            .flatMap(it -> series(it.getValue()))
+                            .toList();
+            thin(series)
+                    .forEach(it ->
+                            sizes.merge(
+                                    Owner.of(it.line().kind()),
+                                    SPAN_BYTES - it.line().bytes(),
+                                    Long::sum));
         }
     }
 
-    private List<Candidate> repetitions(List<IndexedCatalog.Line> lines) {
+    /** Groups the runs that have the same work and outcome, in the order in which they ended. */
+    private Stream<List<Candidate>> series(List<IndexedCatalog.Line> lines) {
         Map<List<Object>, List<Candidate>> byWork = new HashMap<>();
         for (IndexedCatalog.Line line : lines) {
-            line.run()
-                    .get()
-                    .filter(this::isRemovable)
-                    .forEach(run -> {
-                        RunReport report = Objects.requireNonNull(run.report());
-                        byWork.computeIfAbsent(work(run, report), _ -> new ArrayList<>())
-                                .add(
-                                        new Candidate(
-                                                run.run(), EndedRun.of(run, report).until(), line));
-                    });
+            List<RunRecord> runs = line.run().get().toList();
+            if (!runs.isEmpty() && isRemovable(runs.getFirst())) {
+                RunRecord run = runs.getFirst();
+                RunReport report = Objects.requireNonNull(run.report());
+                List<RunRecord.Span> spans =
+                        runs.stream()
+                                .map(it -> EndedRun.of(it, report))
+                                .map(it -> new RunRecord.Span(it.from(), it.until()))
+                                .toList();
+                byWork.computeIfAbsent(work(run, report), _ -> new ArrayList<>())
+                        .add(
+                                new Candidate(
+                                        run.run(), EndedRun.of(run, report).until(), spans, line));
+            }
         }
-        return byWork.values().stream()
-                .flatMap(same ->
-                        same.stream()
-                                .sorted(Comparator.comparing(Candidate::ended))
-                                .limit(same.size() - 1L)
-                                .skip(1))
-                .toList();
+        byWork.values().forEach(it -> it.sort(Comparator.comparing(Candidate::ended)));
+        return byWork.values().stream().filter(it -> it.size() > 2);
+    }
+
+    /**
+     * Returns the removed runs. Their spans are stored first, because a day can have several files.
+     */
+    private List<Candidate> thin(List<List<Candidate>> series) {
+        List<Candidate> removed = new ArrayList<>();
+        Map<String, List<RunRecord.Span>> spans = new HashMap<>();
+        for (List<Candidate> same : series) {
+            List<Candidate> middle = same.subList(1, same.size() - 1);
+            removed.addAll(middle);
+            spans.put(
+                    same.getFirst().run(),
+                    middle.stream().flatMap(it -> it.spans().stream()).toList());
+        }
+        edit(
+                series.stream().map(List::getFirst).toList(),
+                (run, line) -> Repetitions.add(line, spans.getOrDefault(run, List.of())));
+        edit(removed, (_, _) -> new byte[0]);
+        return removed;
     }
 
     /** Rejected rows can be repaired and erased only with the record of their run. */
     private boolean isRemovable(RunRecord run) {
         Path quarantine = files.folder(RetainedDirectory.QUARANTINE);
         RunOrigin origin = run.origin();
+        // Without a span, a run that has no outputs counts as an audit.
         return run.report() != null
+                && (run.span() != null || !PastRuns.outputs(run).isEmpty())
                 && origin != null
                 && RunPurpose.parent(run) == null
                 && !RunGroup.goesBack(origin)
@@ -143,38 +175,43 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
                 report.problems().stream().map(Problem::code).toList());
     }
 
-    private void remove(String name, Set<String> runs) {
-        Path file = files.folder(RetainedDirectory.HISTORY).resolve(name);
-        replica.change(
-                List.of(file),
-                () -> {
-                    try {
-                        return rewrite(file, runs);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+    private void edit(List<Candidate> runs, BiFunction<String, byte[], byte[]> edit) {
+        Set<String> ids = runs.stream().map(Candidate::run).collect(Collectors.toSet());
+        UnaryOperator<byte[]> lines =
+                line -> {
+                    String id = HistoryFiles.id(new String(line, StandardCharsets.UTF_8));
+                    return ids.contains(id) ? edit.apply(id, line) : line;
+                };
+        for (String name : runs.stream().map(it -> it.line().file()).distinct().toList()) {
+            Path file = files.folder(RetainedDirectory.HISTORY).resolve(name);
+            replica.change(List.of(file), () -> rewrite(file, lines));
+        }
     }
 
-    private static Path rewrite(Path file, Set<String> removed) throws IOException {
-        // The age of a file determines when it expires.
-        FileTime modified = Files.getLastModifiedTime(file);
-        ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        try (InputStream in = Files.newInputStream(file)) {
-            HistoryFiles.lines(
-                    in,
-                    line -> {
-                        if (!removed.contains(
-                                HistoryFiles.id(new String(line, StandardCharsets.UTF_8)))) {
-                            kept.writeBytes(line);
-                        }
-                    });
-        }
-        if (kept.size() == 0) {
-            Files.delete(file);
+    private static Path rewrite(Path file, UnaryOperator<byte[]> lines) {
+        Path temporary = file.resolveSibling("." + file.getFileName() + ".tmp");
+        try (InputStream in = Files.newInputStream(file);
+                FileOutputStream target = new FileOutputStream(temporary.toFile());
+                FileChannel directory = FileChannel.open(file.resolveSibling(""))) {
+            PrintStream out = new PrintStream(new BufferedOutputStream(target));
+            HistoryFiles.lines(in, it -> out.writeBytes(lines.apply(it)));
+            if (out.checkError()) {
+                throw new IOException("'" + temporary + "' cannot be written");
+            }
+            // The age of a file determines when it expires.
+            Files.setLastModifiedTime(temporary, Files.getLastModifiedTime(file));
+            target.getFD().sync();
+            if (Files.size(temporary) == 0) {
+                Files.delete(file);
+            } else {
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+            directory.force(true);
             return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            boolean _ = temporary.toFile().delete();
         }
-        AtomicFiles.write(file, kept.toByteArray());
-        return Files.setLastModifiedTime(file, modified);
     }
 }

@@ -1,11 +1,15 @@
 package io.runink.retention;
 
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.plan.RowReplay;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
+import io.runink.servicekit.history.RunGroup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Attributes files to the deployments whose runs wrote them, so that limits are shared fairly. */
+/** Attributes files to the pipelines whose runs wrote them, so that limits are shared fairly. */
 record Owners(IndexedCatalog catalog) {
 
     /** A scenario of a deployment, or the runs of a scenario outside any deployment. */
@@ -49,6 +53,7 @@ record Owners(IndexedCatalog catalog) {
                                 .matcher(file.name())
                                 .replaceAll("")
                                 .transform(it -> repaired.getOrDefault(it, it));
+        Map<Owner, Owner> merged = merged();
         Map<Owner, List<Stored>> owned = new HashMap<>();
         for (var sameDay :
                 files.stream()
@@ -59,12 +64,49 @@ record Owners(IndexedCatalog catalog) {
                     day == null ? _ -> Optional.empty() : day.kinds();
             for (Stored file : sameDay.getValue()) {
                 owned.computeIfAbsent(
-                                kinds.apply(run.apply(file)).map(Owner::of).orElse(Owner.NONE),
+                                kinds.apply(run.apply(file))
+                                        .map(Owner::of)
+                                        .map(it -> root(it.herd(), it.scenario(), merged))
+                                        .orElse(Owner.NONE),
                                 _ -> new ArrayList<>())
                         .add(file);
             }
         }
         return owned.values();
+    }
+
+    /**
+     * Links the pipelines that write the same dataset. The lineage and the keys of a later run
+     * overrule those of an earlier one, so all such runs must have one owner, and expire in their
+     * order.
+     */
+    private Map<Owner, Owner> merged() {
+        Map<Owner, Owner> merged = new HashMap<>();
+        Map<DatasetName, RunDefinition> writers = new HashMap<>();
+        for (RunGroup group : catalog.summarize(RunGroup.ALL, List.of()).values().values()) {
+            for (DatasetName dataset :
+                    Stream.ofNullable(group.completed())
+                            .flatMap(it -> it.outputs().values().stream())
+                            .flatMap(PastRuns::dataset)
+                            .toList()) {
+                RunDefinition first = writers.computeIfAbsent(dataset, _ -> group.definition());
+                Owner one = root(first.herd(), first.scenario(), merged);
+                Owner other =
+                        root(group.definition().herd(), group.definition().scenario(), merged);
+                if (!one.equals(other)) {
+                    merged.put(other, one);
+                }
+            }
+        }
+        return merged;
+    }
+
+    private static Owner root(String herd, String scenario, Map<Owner, Owner> merged) {
+        Owner owner = new Owner(herd, "", scenario);
+        while (merged.containsKey(owner)) {
+            owner = merged.get(owner);
+        }
+        return owner;
     }
 
     /** Corrections are named by digest, and must expire together with the rows that they repair. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -208,21 +209,33 @@ final class Sweeper implements AutoCloseable {
         if (all.stream().noneMatch(free)) {
             return;
         }
-        if (kind == RetainedDirectory.HISTORY) {
-            new HistoryThinning(files, catalog, replica)
-                    .apply(
-                            limits,
-                            all.stream()
-                                    .filter(free)
-                                    .map(Stored::name)
-                                    .collect(Collectors.toSet()));
-            all = files.list(kind);
+        Collection<List<Stored>> owned;
+        try {
+            if (kind == RetainedDirectory.HISTORY) {
+                new HistoryThinning(files, catalog, replica)
+                        .apply(
+                                limits,
+                                all.stream()
+                                        .filter(free)
+                                        .map(Stored::name)
+                                        .collect(Collectors.toSet()));
+                all = files.list(kind);
+            }
+            owned = new Owners(catalog).of(kind, all);
+        } catch (UncheckedIOException e) {
+            // Thinning needs free space, but a limit must also work on a full disk.
+            LOG.warn(
+                    "the history cannot be thinned, so its oldest days are deleted: {}",
+                    e.getMessage());
+            owned = List.of(files.list(kind));
+        } catch (RuninkException e) {
+            LOG.warn(
+                    "the size limit of '{}' will be applied later: {}",
+                    kind.folder(),
+                    e.getMessage());
+            return;
         }
-        delete(
-                kind,
-                limits.exceeding(new Owners(catalog).of(kind, all), needed, now).stream()
-                        .filter(free)
-                        .toList());
+        delete(kind, limits.exceeding(owned, needed, now).stream().filter(free).toList());
     }
 
     private void delete(RetainedDirectory kind, List<Stored> old) {

@@ -110,9 +110,12 @@ final class FairRetentionTest {
     void theHistoryLosesOnlyRunsThatRepeatOthers() throws Exception {
         write("quarantine/ID.jsonl", busy.get(300));
 
+        IndexedCatalog catalog = TestRuns.catalog(home);
+        var states = RunCatalogTest.groups(catalog, List.of());
+
         sweep(RetainedDirectory.HISTORY);
 
-        IndexedCatalog catalog = TestRuns.catalog(home);
+        assertThat(RunCatalogTest.groups(catalog, List.of())).isEqualTo(states);
         assertThat(catalog.snapshot(List.of()).select(RunFilter.ALL)).containsAll(quiet);
         assertThat(catalog.withPrefix("20261129"))
                 .containsExactly(
@@ -126,5 +129,19 @@ final class FairRetentionTest {
                 .isLessThan(1 << 20);
         assertThat(Files.getLastModifiedTime(day(quiet.getFirst())))
                 .isEqualTo(FileTime.from(START));
+    }
+
+    @Test
+    void lineageDoesNotOutlastThatOfALaterWriterOfItsDataset() throws Exception {
+        RunRecord other = TestRuns.run(9999, START, "busy-copy", "", RunStatus.COMPLETED);
+        new RunFiles(home.resolve("history")).record(List.of(other));
+        Path replaced = write("lineage/ID.jsonl", other);
+        for (RunRecord run : busy.subList(1000, 1020)) {
+            write("lineage/ID.jsonl", run);
+        }
+
+        sweep(RetainedDirectory.LINEAGE);
+
+        assertThat(replaced).doesNotExist();
     }
 }

@@ -174,7 +174,7 @@ final class RunCatalogTest {
     }
 
     /** Equal timelines can have different chunks. */
-    private static Set<List<Object>> groups(RunCatalog catalog, List<RunRecord> recent) {
+    static Set<List<Object>> groups(RunCatalog catalog, List<RunRecord> recent) {
         return catalog.summarize(RunGroup.ALL, recent).values().values().stream()
                 .map(it ->
                         List.<Object>of(

@@ -38,13 +38,14 @@ final class TestRuns {
         return new RunRecord(
                 id,
                 "farm",
-                "Aufträge",
+                "Aufträge " + deployment,
                 "sha256:d",
                 List.of(),
                 started,
                 status,
                 List.of(),
-                Samples.report(status.text(), "/work", List.of()),
+                Samples.report(
+                        status.text(), "/work/" + deployment.replace("-copy", ""), List.of()),
                 origin,
                 new RunRecord.Span(started, started.plusSeconds(1)));
     }

@@ -129,12 +129,8 @@ final class WorkerIT {
                                 .out())
                 .doesNotContain("5550101");
 
-        assertThat(
-                        run(worker, "quarantine fix " + run + " --set hours=-2 --json")
-                                .json()
-                                .path("rejected")
-                                .asInt())
-                .isEqualTo(1);
+        assertThat(run(worker, "quarantine fix " + run + " --set hours=-2").exits(1).out())
+                .contains("source:3");
         run(worker, "quarantine replay " + run + " --set hours=7").exits(0);
         assertThat(output).content().containsPattern("C10002,.*,7");
 
@@ -188,6 +184,7 @@ final class WorkerIT {
         awaitReady();
         run(voter, "nodes drain n1").exits(0);
         run(voter, "config set retention logs-days 9").exits(0);
+        run(worker, "config set agent plugin-mib 100 --node n2").exits(0);
         voter.write("in.csv", "customer,phone,hours\nC10003,5550103,3\nC10004,5550104,-1\n");
         voter.write(
                 "a.dsl",

@@ -113,6 +113,33 @@ final class ServiceLayerTest {
     }
 
     @Test
+    void servicesReceiveTheirDependenciesInConstructors() {
+        String[] injected = {
+            "io.runink.operations..",
+            "io.runink.compliance..",
+            "io.runink.quarantine..",
+            "io.runink.provenance..",
+            "io.runink.lineage..",
+            "io.runink.retention.."
+        };
+
+        assertThat(
+                        House.all().stream()
+                                .filter(resideInAnyPackage(injected))
+                                .flatMap(it -> it.getMethodCallsFromSelf().stream())
+                                .filter(it ->
+                                        it.getTargetOwner()
+                                                .getName()
+                                                .startsWith("io.runink.servicekit."))
+                                .filter(it ->
+                                        it.getName().equals("need")
+                                                || (it.getName().equals("lazy")
+                                                        && !it.getOrigin().isConstructor()))
+                                .map(Object::toString))
+                .isEmpty();
+    }
+
+    @Test
     void servicesHaveNoUntypedMaps() {
         List<JavaClass> services =
                 House.all().stream().filter(resideInAnyPackage(SERVICES)).toList();

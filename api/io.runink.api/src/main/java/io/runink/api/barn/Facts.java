@@ -20,6 +20,11 @@ public final class Facts {
     /** The fact that restricts workers. Its value is the key prefix of the nodes' identities. */
     public static final String RESTRICTED_WORKERS = "restricted-workers";
 
+    /**
+     * Followed by a run, a slash and a node that had a part in it while workers were restricted.
+     */
+    public static final String PARTS = "attempts/";
+
     /** A conflict means that another change succeeded, so only heavy contention reaches this. */
     private static final int ATTEMPTS = 20;
 
@@ -43,6 +48,12 @@ public final class Facts {
                         .facts()
                         .getOrDefault(prefix + node, "")
                         .contains("\"votes\":true");
+    }
+
+    /** Returns whether what a node says about a run may be shown as part of that run. */
+    public static boolean speaksFor(String node, String run, BarnImage image) {
+        return !restricts(node, image)
+                || image.governance().facts().containsKey(PARTS + run + "/" + node);
     }
 
     /** Returns the facts whose keys start with a prefix, by the rest of their keys. */

@@ -12,13 +12,26 @@ import java.util.function.Function;
  * @param name the name of its files, which must change whenever the definition does
  * @param entry the key and the immutable value of one run; empty to omit the run
  * @param merge combines two values of a key. The order and grouping must not affect the result
+ * @param repetitions whether to add the runs of which retention has kept only the span. Each is
+ *     added as an equivalent run with that span, possibly more than once
  */
 public record RunAggregate<K, V>(
         String name,
         Class<K> keyType,
         Class<V> valueType,
         Function<RunRecord, Optional<Map.Entry<K, V>>> entry,
-        BinaryOperator<V> merge) {
+        BinaryOperator<V> merge,
+        boolean repetitions) {
+
+    /** Defines a summary of the runs that have a record. */
+    public RunAggregate(
+            String name,
+            Class<K> keyType,
+            Class<V> valueType,
+            Function<RunRecord, Optional<Map.Entry<K, V>>> entry,
+            BinaryOperator<V> merge) {
+        this(name, keyType, valueType, entry, merge, false);
+    }
 
     /** Adds a run to a summary. */
     public void add(RunRecord run, Map<K, V> summary) {

@@ -9,6 +9,7 @@ import io.runink.agent.report.RunEventPublisher;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Facts;
 import io.runink.api.barn.Retry;
 import io.runink.api.dag.RunPolicy;
 import io.runink.api.error.Problem;
@@ -28,10 +29,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,14 +93,15 @@ public final class Recovery {
      *     external system or cannot be finished now
      */
     public List<Assignment> recover(BarnImage image, String agent) throws InterruptedException {
-        Set<String> live = AttemptSweeper.live(image);
-        undo.rows().sweep(it -> !live.contains(it));
+        undo.rows().sweep(Predicate.not(AttemptSweeper.live(image)::contains));
         List<Assignment> left = new ArrayList<>();
+        boolean trusted = !Facts.restricts(agent, image);
         for (RunRecord run : image.runs().values()) {
             Assignment assignment = image.assignments().get(run.run());
+            boolean orphan = trusted && !image.automation().queue().containsKey(run.run());
             boolean mine =
                     assignment == null
-                            ? !image.automation().queue().containsKey(run.run()) && abandoned(run)
+                            ? orphan && abandoned(run)
                             : assignment.agent().equals(agent);
             if (!run.status().ended()
                     && run.status() != RunStatus.HELD

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -204,10 +205,13 @@ public final class FileFetcher {
     }
 
     /** Returns the log entries of a run from the other nodes, one JSON object per line. */
-    public List<String> logged(String run) {
+    public List<String> logged(String run, Predicate<String> trusted) {
         NodeLink nodes = link.get();
         List<String> lines = new ArrayList<>();
         for (String node : nodes == null ? List.<String>of() : nodes.others()) {
+            if (!trusted.test(node)) {
+                continue;
+            }
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             try {
                 byte[] part = part(nodes, node, new FileChunkRequest(Kind.LOG, run, 0));

@@ -125,11 +125,14 @@ public record RunSecrets(
         if (copies.has(secret)) {
             return true;
         }
+        BarnImage image = barn.image();
         // Between voting nodes with keys, wait for the sealed copy, which outlives the file's node.
-        if (nodes == null || (copies.canUnseal() && nodes.voters().contains(secret.node()))) {
+        if (nodes == null
+                || (copies.canUnseal()
+                        && nodes.voters().contains(secret.node())
+                        && !Facts.restricts(barn.node(), image))) {
             return false;
         }
-        BarnImage image = barn.image();
         NodeState holder = image.nodes().get(secret.node());
         return Facts.enabled(image) && holder != null && holder.status() != NodeState.Status.LOST;
     }

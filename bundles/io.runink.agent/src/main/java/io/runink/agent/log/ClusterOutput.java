@@ -4,6 +4,8 @@ import io.runink.agent.log.StoredOutput.Numbered;
 import io.runink.agent.log.StoredOutput.Part;
 import io.runink.agent.log.StoredOutput.Query;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.log.RunOutputs;
 import io.runink.api.node.HomeReplica;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -59,6 +62,9 @@ public final class ClusterOutput implements RunOutputs {
     private final HomeReplica replica;
     private final Predicate<String> finished;
 
+    /** Selects the nodes whose responses about a run count. */
+    private final BiFunction<String, List<String>, List<String>> trusted;
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile @Nullable NodeLink link;
 
@@ -75,6 +81,10 @@ public final class ClusterOutput implements RunOutputs {
                     return known == null
                             || known.status().ended()
                             || known.status() == RunStatus.HELD;
+                },
+                (run, nodes) -> {
+                    BarnImage image = barn.image();
+                    return nodes.stream().filter(it -> Facts.speaksFor(it, run, image)).toList();
                 });
     }
 
@@ -84,6 +94,17 @@ public final class ClusterOutput implements RunOutputs {
             @Nullable NodeLink link,
             HomeReplica replica,
             Predicate<String> finished) {
+        this(home, self, link, replica, finished, (_, nodes) -> nodes);
+    }
+
+    private ClusterOutput(
+            Path home,
+            String self,
+            @Nullable NodeLink link,
+            HomeReplica replica,
+            Predicate<String> finished,
+            BiFunction<String, List<String>, List<String>> trusted) {
+        this.trusted = trusted;
         this.home = home;
         this.self = self;
         this.link = link;
@@ -108,7 +129,7 @@ public final class ClusterOutput implements RunOutputs {
         }
         NodeLink nodes = link;
         if (nodes != null && !(replicated && finished.test(run))) {
-            for (String node : nodes.others()) {
+            for (String node : trusted.apply(run, nodes.others())) {
                 CompletableFuture<Part> copy = parts.get(node);
                 parts.put(
                         node,

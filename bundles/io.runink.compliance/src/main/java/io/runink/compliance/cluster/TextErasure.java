@@ -7,6 +7,7 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.json.Json;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.IndexFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -60,6 +61,26 @@ public final class TextErasure implements NodeResponder {
                 }
             }
         }
+        eraseIndexes(home, request);
         return Json.bytes(masked);
+    }
+
+    /**
+     * Masks the indexes again, after the files that they come from. A query may have saved an index
+     * with the old words in between. A masked index is rebuilt.
+     */
+    public static void eraseIndexes(Path home, OutputErasure.Request request) throws IOException {
+        for (FileKind kind : HOME) {
+            for (Path file : PersonalValues.files(kind.in(home).resolve(IndexFile.DIRECTORY))) {
+                try {
+                    int _ =
+                            Files.isSymbolicLink(file)
+                                    ? 0
+                                    : TextRedactor.mask(file, request::personal);
+                } catch (NoSuchFileException e) {
+                    // The index is being replaced.
+                }
+            }
+        }
     }
 }

@@ -336,6 +336,7 @@ final class Eraser {
                                 "the file is not writable; a user with write access must edit it"));
             }
         }
+        TextErasure.eraseIndexes(home, request);
         if (!context.platformBarn().alone()) {
             otherNodes(request);
         }

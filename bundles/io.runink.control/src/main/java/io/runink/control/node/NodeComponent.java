@@ -94,7 +94,9 @@ public final class NodeComponent implements NodeResponder {
 
     @Override
     public byte[] answer(String sender, byte[] question) throws IOException {
-        if (!Heartbeat.parse(question).node().equals(sender)) {
+        Heartbeat beat = Heartbeat.parse(question);
+        // The leader probes a node with that node's name and no incarnation.
+        if (beat.life() != 0 && !beat.node().equals(sender)) {
             throw new IOException("node '" + sender + "' sent the heartbeat of another node");
         }
         return answer(question);

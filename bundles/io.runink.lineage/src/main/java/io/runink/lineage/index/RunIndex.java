@@ -53,12 +53,12 @@ public final class RunIndex implements AutoCloseable {
     public RunIndex(Path folder) {
         this.files = new EventFiles(folder);
         // Use a subdirectory, because retention deletes old files next to the events.
-        this.file = new IndexFile(folder.resolve(".index/flows-1.jsonl"));
+        this.file = new IndexFile(folder.resolve(IndexFile.DIRECTORY).resolve("flows-1.jsonl"));
     }
 
     /** Returns the inputs of each dataset; see {@code LineageIndex}. */
     public synchronized List<DataFlow> flows(Predicate<String> herds, @Nullable Instant at) {
-        update();
+        update(true);
         Map<String, Boolean> visible = new HashMap<>();
         List<IndexedRuns.Run> runs =
                 all.firstAndLast(at == null ? Instant.MAX : at).stream()
@@ -103,7 +103,7 @@ public final class RunIndex implements AutoCloseable {
                         output.columns()));
     }
 
-    private void update() {
+    private void update(boolean again) {
         try {
             Optional.ofNullable(changes)
                     .flatMap(ChangedFiles::take)
@@ -115,6 +115,10 @@ public final class RunIndex implements AutoCloseable {
         }
         if (unsaved > all.size() / SAVED_PER_UNSAVED) {
             save();
+            // An erasure that masked a file just before may already have passed the index.
+            if (changes != null && again) {
+                update(false);
+            }
         }
     }
 

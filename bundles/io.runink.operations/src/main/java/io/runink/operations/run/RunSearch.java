@@ -87,7 +87,12 @@ public record RunSearch(ServiceContext context, RunQuery query) {
         if (after.isEmpty()) {
             return runs.select(filter);
         }
-        RunRecord last = new PastRuns(context).find(Set.of(after)).findFirst().orElse(null);
+        RunRecord last =
+                (runs instanceof ListedRuns(List<RunRecord> recent)
+                                ? recent.stream().filter(it -> it.run().equals(after))
+                                : new PastRuns(context).find(Set.of(after)))
+                        .findFirst()
+                        .orElse(null);
         if (last != null) {
             return runs.select(filter.through(last.started()))
                     .dropWhile(it -> RunCatalog.NEWEST_FIRST.compare(it, last) <= 0);

@@ -84,7 +84,7 @@ final class Reconciler {
         if (known && "true".equals(draft.result().facts().get(SharedSettings.IMPORTED + node))) {
             draft.importEdits(node, permitted(local, applied), applied);
         } else {
-            draft.importHome(node, local, link.others());
+            draft.importHome(node, permitted(local, Map.of()), link.others());
         }
     }
 

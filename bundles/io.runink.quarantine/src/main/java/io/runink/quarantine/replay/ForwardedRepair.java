@@ -4,11 +4,14 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.InputFile;
+import io.runink.service.ServiceError;
 import io.runink.service.quarantine.QuarantineService.FixResult;
 import io.runink.service.quarantine.QuarantineService.RepairRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayResult;
 import io.runink.service.quarantine.QuarantineService.SubmittedReplay;
+import io.runink.service.quarantine.QuarantineService.WithdrawRequest;
+import io.runink.service.quarantine.QuarantineService.WithdrawResult;
 import io.runink.service.run.RunResult;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
@@ -33,20 +36,11 @@ public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
     }
 
     public FixResult fix(RepairRequest request) {
-        ForwardedCall.Fixed fixed = forward(ForwardedCall.FIX, request, null);
-        FixResult it = fixed.result();
-        return new FixResult(
-                it.run(),
-                it.rows(),
-                it.pass(),
-                it.rejected(),
-                it.byRule(),
-                it.first(),
-                it.anew(),
-                it.outputs(),
-                it.status(),
-                it.problems(),
-                fixed.warnings());
+        return forward(ForwardedCall.FIX, request, null).result();
+    }
+
+    public WithdrawResult withdraw(WithdrawRequest request) {
+        return forwarder.forward(ForwardedCall.WITHDRAW, context.caller(), request);
     }
 
     public ReplayResult replay(ReplayRequest request) {
@@ -67,6 +61,11 @@ public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
             RepairRequest request,
             @Nullable Duration wait) {
         RunRecord run = RepairTarget.run(context, request).run();
+        if (run.report() == null && run.origin() == null) {
+            throw ServiceError.NOT_FORWARDED.exception(
+                    "this worker has no master key, and no other node knows the run of this file",
+                    "copy the file to a voting node, and run the command there");
+        }
         InputFile file = request.correctionsFile();
         return forwarder.forward(
                 call,

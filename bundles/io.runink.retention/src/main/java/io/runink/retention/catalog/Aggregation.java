@@ -31,6 +31,7 @@ final class Aggregation<K, V> {
 
     private final RunAggregate<K, V> aggregate;
     private final IndexDirectory directory;
+    private final Months index;
     private final Function<Block.Entry, Stream<RunRecord>> records;
     private final Map<K, V> total = new HashMap<>();
     private Map<String, Progress> progress = Map.of();
@@ -38,9 +39,11 @@ final class Aggregation<K, V> {
     Aggregation(
             RunAggregate<K, V> aggregate,
             IndexDirectory directory,
+            Months index,
             Function<Block.Entry, Stream<RunRecord>> records) {
         this.aggregate = aggregate;
         this.directory = directory;
+        this.index = index;
         this.records = records;
     }
 
@@ -91,6 +94,11 @@ final class Aggregation<K, V> {
                     month.name(),
                     aggregate.name(),
                     new Stored(month.generation(), month.saved(), entries));
+            // An erasure may have finished while the records were being read.
+            if (index.current(month.name()::equals).stream()
+                    .noneMatch(it -> it.generation().equals(month.generation()))) {
+                directory.delete(month.name(), aggregate.name());
+            }
         }
         return part;
     }

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -147,12 +148,19 @@ public record HistoryFiles(Path folder) {
         return checksum;
     }
 
-    /** Reads a record; empty if its file has been rewritten or deleted since it was indexed. */
-    Optional<RunRecord> read(Block.Entry entry) {
+    /**
+     * Reads a record, followed by its {@link Repetitions}; empty if its file has been rewritten or
+     * deleted since it was indexed.
+     */
+    Optional<Stream<RunRecord>> read(Block.Entry entry) {
         try (InputStream in = open(entry.file())) {
             in.skipNBytes(entry.offset());
-            return parse(in.readNBytes(entry.length()))
-                    .filter(it -> Block.hash(it.run()) == entry.id());
+            byte[] line = in.readNBytes(entry.length());
+            return parse(line)
+                    .filter(it -> Block.hash(it.run()) == entry.id())
+                    .map(it ->
+                            Stream.concat(
+                                    Stream.of(it), Repetitions.of(line).stream().map(it::during)));
         } catch (EOFException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -5,9 +5,9 @@ import io.runink.support.home.IndexFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,7 @@ final class IndexDirectory {
     private final Path folder;
 
     IndexDirectory(Path history) {
-        this.folder = history.resolve(".index");
+        this.folder = history.resolve(IndexFile.DIRECTORY);
     }
 
     synchronized <T> Optional<T> read(String month, String name, Class<T> type) {
@@ -47,10 +47,16 @@ final class IndexDirectory {
     synchronized void delete(Predicate<String> months) {
         File[] files =
                 folder.toFile().listFiles((_, name) -> months.test(HistoryFiles.month(name)));
-        for (File file : Objects.requireNonNullElse(files, new File[0])) {
-            if (!file.delete()) {
-                LOG.warn("cannot delete the outdated index '{}'", file);
-            }
+        Stream.ofNullable(files).flatMap(Stream::of).forEach(IndexDirectory::delete);
+    }
+
+    synchronized void delete(String month, String name) {
+        delete(file(month, name).path().toFile());
+    }
+
+    private static void delete(File file) {
+        if (!file.delete() && file.exists()) {
+            LOG.warn("cannot delete the outdated index '{}'", file);
         }
     }
 

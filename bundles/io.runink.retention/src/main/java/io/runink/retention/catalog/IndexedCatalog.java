@@ -83,19 +83,20 @@ public final class IndexedCatalog implements RunCatalog {
         return selected.stream().flatMap(it -> it.find(days::contains, ids));
     }
 
-    /** A record moves if retention rewrites its file, or a new cluster imports it. */
     private Stream<RunRecord> read(Block.Entry entry) {
-        return history
-                .read(entry)
-                .or(() ->
-                        find(Set.of(HistoryFiles.day(entry.file())), Set.of(entry.id()))
-                                .findFirst()
-                                .map(it ->
-                                        history.read(it)
-                                                .orElseThrow(() ->
-                                                        new RuninkException(
-                                                                history.damaged(it.file())))))
-                .stream();
+        return withRepetitions(entry).findFirst().stream();
+    }
+
+    private Stream<RunRecord> withRepetitions(Block.Entry entry) {
+        return history.read(entry).orElseGet(() -> moved(entry));
+    }
+
+    /** A record moves if retention rewrites its file, or a new cluster imports it. */
+    private Stream<RunRecord> moved(Block.Entry entry) {
+        Supplier<RuninkException> damaged =
+                () -> new RuninkException(history.damaged(entry.file()));
+        return find(Set.of(HistoryFiles.day(entry.file())), Set.of(entry.id()))
+                .flatMap(it -> history.read(it).orElseThrow(damaged));
     }
 
     @Override
@@ -140,7 +141,13 @@ public final class IndexedCatalog implements RunCatalog {
                         (_, known) ->
                                 known != null && known.aggregate().equals(aggregate)
                                         ? known
-                                        : new Aggregation<>(aggregate, directory, this::read));
+                                        : new Aggregation<>(
+                                                aggregate,
+                                                directory,
+                                                months,
+                                                aggregate.repetitions()
+                                                        ? this::withRepetitions
+                                                        : this::read));
     }
 
     private List<Problem> damage(List<Month> selected, Predicate<Long> ids) {
@@ -168,7 +175,7 @@ public final class IndexedCatalog implements RunCatalog {
     /**
      * The space that a run takes in the history.
      *
-     * @param run reads its record, if that still exists
+     * @param run reads its record, if that still exists, and then its {@link Repetitions}
      */
     public record Line(RunKind kind, String file, int bytes, Supplier<Stream<RunRecord>> run) {}
 
@@ -189,7 +196,7 @@ public final class IndexedCatalog implements RunCatalog {
                                     month.kinds().get(it.kind()),
                                     it.file(),
                                     it.length(),
-                                    () -> read(it)));
+                                    () -> withRepetitions(it)));
         }
 
         /** Returns a lookup of the kinds of runs by their IDs. */

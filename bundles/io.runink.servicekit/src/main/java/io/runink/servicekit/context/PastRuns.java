@@ -7,7 +7,6 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.run.RunCatalog;
@@ -51,13 +50,23 @@ public final class PastRuns {
         return stored.select(visible(filter));
     }
 
-    /** Returns the latest run that passes a test. Reads the history only if the Barn has none. */
+    /**
+     * Returns the latest run that passes a test. Reads the history only if the Barn has none, and
+     * only warns if that fails.
+     */
     public Optional<RunRecord> latest(RunFilter filter, Predicate<RunRecord> test) {
         return context.runs().list().stream()
                 .filter(filter::matches)
                 .filter(test)
                 .findFirst()
-                .or(() -> select(filter).filter(test).findFirst());
+                .or(() -> {
+                    try {
+                        return select(filter).filter(test).findFirst();
+                    } catch (RuninkException e) {
+                        context.caller().listener().warn(e.problems());
+                        return Optional.empty();
+                    }
+                });
     }
 
     /**
@@ -133,17 +142,18 @@ public final class PastRuns {
 
     /** Returns the datasets that a run's sinks wrote; empty for a dry run. */
     public static List<DatasetName> outputs(RunRecord run) {
-        RunReport report = run.report();
-        return report == null
-                ? List.of()
-                : report.outputs().stream()
-                        .map(RunReport.Output::uri)
-                        .flatMap(it ->
-                                it.startsWith("file:")
-                                        ? Stream.of(DatasetName.of(Path.of(URI.create(it))))
-                                        : DatasetName.of(it).stream())
-                        .filter(it -> !it.equals(DatasetName.of(DatasetUri.DISCARD)))
-                        .toList();
+        return Optional.ofNullable(run.report()).stream()
+                .flatMap(it -> it.outputs().stream())
+                .flatMap(it -> dataset(it.uri()))
+                .toList();
+    }
+
+    /** Returns the dataset of an output in a report, unless its rows were discarded. */
+    public static Stream<DatasetName> dataset(String uri) {
+        return (uri.startsWith("file:")
+                        ? Stream.of(DatasetName.of(Path.of(URI.create(uri))))
+                        : DatasetName.of(uri).stream())
+                .filter(it -> !it.equals(DatasetName.of(DatasetUri.DISCARD)));
     }
 
     /** Finds a run, and brings its files into this home. Throws if a replicated one is missing. */

@@ -2,7 +2,9 @@ package io.runink.servicekit.forward;
 
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport;
+import io.runink.json.Json;
 import io.runink.service.Caller;
+import io.runink.service.ProblemDetail;
 import io.runink.service.access.DecisionLogService;
 import io.runink.service.access.DecisionLogService.SigningKeys;
 import io.runink.service.access.SecretService;
@@ -14,12 +16,15 @@ import io.runink.service.alert.AlertService.TestDelivery;
 import io.runink.service.compliance.ErasureCertificate;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.ErasureService.ErasureId;
+import io.runink.service.quarantine.DeadLetter;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.quarantine.QuarantineService.FixResult;
 import io.runink.service.quarantine.QuarantineService.RepairRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayRequest;
 import io.runink.service.quarantine.QuarantineService.ReplayScope;
 import io.runink.service.quarantine.QuarantineService.RowFilter;
+import io.runink.service.quarantine.QuarantineService.WithdrawRequest;
+import io.runink.service.quarantine.QuarantineService.WithdrawResult;
 import io.runink.service.registry.PipelineSource;
 import io.runink.servicekit.Services;
 import java.time.Duration;
@@ -35,8 +40,36 @@ public record ForwardedCall<Q, R>(
         R call(Services services, Caller caller, Q request);
     }
 
-    /** The result of a dry run, with the warnings that its own JSON form omits. */
-    public record Fixed(FixResult result, List<Problem> warnings) {}
+    /**
+     * The result of a dry run, with what its own JSON form cannot restore.
+     *
+     * @param first the dead letters, each as JSON
+     */
+    public record Fixed(
+            FixResult rest, List<String> first, List<Problem> problems, List<Problem> warnings) {
+        static Fixed of(FixResult it) {
+            return new Fixed(
+                    new Fixed(it, List.of(), List.of(), List.of()).result(),
+                    it.first().stream().map(Json::text).toList(),
+                    ProblemDetail.problems(it.problems()),
+                    it.warnings());
+        }
+
+        public FixResult result() {
+            return new FixResult(
+                    rest.run(),
+                    rest.rows(),
+                    rest.pass(),
+                    rest.rejected(),
+                    rest.byRule(),
+                    first.stream().map(DeadLetter::parse).toList(),
+                    rest.anew(),
+                    rest.outputs(),
+                    rest.status(),
+                    ProblemDetail.of(problems),
+                    warnings);
+        }
+    }
 
     public record Replayed(RunReport report, ReplayScope scope) {}
 
@@ -75,11 +108,17 @@ public record ForwardedCall<Q, R>(
                     "fix",
                     Repair.class,
                     Fixed.class,
-                    (on, caller, it) -> {
-                        FixResult result =
-                                on.need(QuarantineService.class).fix(caller, it.request().repair());
-                        return new Fixed(result, result.warnings());
-                    });
+                    (on, caller, it) ->
+                            Fixed.of(
+                                    on.need(QuarantineService.class)
+                                            .fix(caller, it.request().repair())));
+
+    public static final ForwardedCall<WithdrawRequest, WithdrawResult> WITHDRAW =
+            new ForwardedCall<>(
+                    "withdraw",
+                    WithdrawRequest.class,
+                    WithdrawResult.class,
+                    (on, caller, it) -> on.need(QuarantineService.class).withdraw(caller, it));
 
     public static final ForwardedCall<Repair, Replayed> REPLAY =
             new ForwardedCall<>(
@@ -109,6 +148,7 @@ public record ForwardedCall<Q, R>(
                     TEST_RECEIVER,
                     ROTATE_SIGNING_KEY,
                     FIX,
+                    WITHDRAW,
                     REPLAY,
                     SUBMIT_REPLAY);
 

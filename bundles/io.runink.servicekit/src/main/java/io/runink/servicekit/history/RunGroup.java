@@ -62,7 +62,8 @@ public record RunGroup(
                     RunDefinition.class,
                     RunGroup.class,
                     RunGroup::entry,
-                    RunGroup::plus);
+                    RunGroup::plus,
+                    true);
 
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);

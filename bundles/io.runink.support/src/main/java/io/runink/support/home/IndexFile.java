@@ -19,6 +19,9 @@ import java.util.zip.CRC32C;
  */
 public record IndexFile(Path path) {
 
+    /** The subdirectory that has the indexes of a kind of files. Each node has its own. */
+    public static final String DIRECTORY = ".index";
+
     /** Returns the content; empty if the file is missing, unreadable or changed. */
     public Optional<byte[]> read() {
         try (InputStream in = new FileInputStream(path.toFile())) {

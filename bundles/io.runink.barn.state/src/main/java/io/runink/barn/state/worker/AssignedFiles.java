@@ -25,11 +25,7 @@ record AssignedFiles(Assignment assignment) {
                             .flatMap(AssignedFiles::uris)
                             .filter(it -> it.startsWith("file:"))
                             .map(it -> Path.of(URI.create(it)))
-                            .allMatch(file ->
-                                    datasets()
-                                            .anyMatch(it ->
-                                                    file.equals(it.getParent())
-                                                            || isPartOf(it, file)));
+                            .allMatch(file -> datasets().anyMatch(it -> isPartOf(it, file)));
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -57,17 +53,20 @@ record AssignedFiles(Assignment assignment) {
                 .map(DatasetUri::path);
     }
 
-    /** An engine numbers the files of a sink, and a partitioned sink puts them in directories. */
+    /**
+     * An engine numbers the files of a sink, and a partitioned sink also puts them in directories.
+     * A report has wildcards for both.
+     */
     private static boolean isPartOf(Path dataset, Path file) {
-        String stem = name(dataset).replaceFirst("(?<=.)\\..*", "");
+        String stem = name(dataset).replaceFirst("\\.[^.]*$", "");
         String directory = dataset.resolveSibling("").toString().replaceFirst("/$", "");
-        return file.equals(dataset)
-                || file.toString()
-                        .matches(
-                                Pattern.quote(directory)
-                                        + "(/[^/]+=[^/]*)*/"
-                                        + Pattern.quote(stem)
-                                        + "[^/]*");
+        return file.toString()
+                .matches(
+                        Pattern.quote(directory)
+                                + "(/\\*\\*|(/[^/]+=[^/]*)*)/"
+                                + Pattern.quote(stem)
+                                + "(\\*|-\\d+)?"
+                                + Pattern.quote(name(dataset).substring(stem.length())));
     }
 
     private static String name(Path file) {

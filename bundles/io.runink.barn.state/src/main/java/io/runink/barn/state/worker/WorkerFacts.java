@@ -1,5 +1,7 @@
 package io.runink.barn.state.worker;
 
+import static io.runink.api.barn.Facts.PARTS;
+
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Fact;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -31,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkerFacts(String node, BarnImage image) {
 
-    /** Followed by a run, a slash and a worker. The value is a role and digests of undo entries. */
-    private static final String ATTEMPTS = "attempts/";
-
     /** The role of the node of a run's latest attempt. */
     private static final String AGENT = "agent";
 
@@ -41,7 +41,11 @@ public record WorkerFacts(String node, BarnImage image) {
     private static final String HELPER = "helper";
 
     private static final String FILE = "files/path/";
-    private static final String EPOCH = "files/epoch";
+
+    /** Counters that only make concurrent changes conflict. */
+    private static final Set<String> COUNTERS =
+            Set.of("files/epoch", SharedSettings.PREFIX + "version");
+
     private static final String DELETED = "-";
     private static final Pattern VERSION = Pattern.compile("(-|[0-9a-f]{64})( \\d{1,18}){3}");
 
@@ -62,9 +66,9 @@ public record WorkerFacts(String node, BarnImage image) {
                     && VERSION.matcher(value).matches()
                     && mayPublish(key.substring(FILE.length()), digest(value));
         }
-        if (key.equals(EPOCH)) {
+        if (COUNTERS.contains(key)) {
             return Long.toString(
-                            Long.parseLong(image.governance().facts().getOrDefault(EPOCH, "0")) + 1)
+                            Long.parseLong(image.governance().facts().getOrDefault(key, "0")) + 1)
                     .equals(value);
         }
         return key.startsWith(SharedSettings.PREFIX + SharedSettings.NODE + node + "/")
@@ -119,7 +123,7 @@ public record WorkerFacts(String node, BarnImage image) {
 
     /** Returns the worker's role in a run, followed by its digests; empty if it had none. */
     private List<String> part(String run) {
-        String value = image.governance().facts().get(ATTEMPTS + run + "/" + node);
+        String value = image.governance().facts().get(PARTS + run + "/" + node);
         return value == null ? List.of() : List.of(value.split(" ", -1));
     }
 
@@ -141,7 +145,7 @@ public record WorkerFacts(String node, BarnImage image) {
                         .ifPresent(run ->
                                 all.add(
                                         new BarnRecord.FactPut(
-                                                ATTEMPTS + run + "/" + node,
+                                                PARTS + run + "/" + node,
                                                 String.join(" ", part(run))
                                                         + " "
                                                         + digest(value))));
@@ -161,9 +165,9 @@ public record WorkerFacts(String node, BarnImage image) {
                 case BarnRecord.RunMoved it when restricted ->
                         assign(it.run(), it.node(), List.of(), image, changes);
                 case BarnRecord.FactPut it when it.key().equals(Facts.RESTRICTED_WORKERS) -> {
-                    Facts.under(ATTEMPTS, image)
+                    Facts.under(PARTS, image)
                             .keySet()
-                            .forEach(key -> changes.put(ATTEMPTS + key, null));
+                            .forEach(key -> changes.put(PARTS + key, null));
                     image.assignments().values().stream()
                             .filter(_ -> it.value() != null)
                             .forEach(open ->
@@ -189,15 +193,15 @@ public record WorkerFacts(String node, BarnImage image) {
             Collection<String> guests,
             BarnImage image,
             Map<String, @Nullable String> changes) {
-        Facts.under(ATTEMPTS, image).keySet().stream()
+        Facts.under(PARTS, image).keySet().stream()
                 .filter(it -> !image.runs().containsKey(it.split("/", 2)[0]))
-                .forEach(it -> changes.put(ATTEMPTS + it, null));
-        SortedMap<String, String> parts = Facts.under(ATTEMPTS + run + "/", image);
+                .forEach(it -> changes.put(PARTS + it, null));
+        SortedMap<String, String> parts = Facts.under(PARTS + run + "/", image);
         Stream.concat(Stream.of(agent), guests.stream())
                 .forEach(it -> parts.putIfAbsent(it, HELPER));
         parts.forEach((name, value) ->
                 changes.put(
-                        ATTEMPTS + run + "/" + name,
+                        PARTS + run + "/" + name,
                         value.replaceFirst("[a-z]+", name.equals(agent) ? AGENT : HELPER)));
     }
 }

@@ -5,6 +5,8 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Retry;
 import io.runink.api.error.Problem;
 import io.runink.api.notice.Notice;
+import io.runink.api.plan.Assignment;
+import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +65,12 @@ public record WorkerRights(String node, BarnImage image) {
         return switch (command) {
             case BarnCommand.JoinNode it -> it.offer().name().equals(node);
             case BarnCommand.LoseNode it -> it.node().equals(node);
-            case BarnCommand.CommitRun it -> mayReport(it.run(), it.publications(), it.report());
-            case BarnCommand.HoldRun it -> mayReport(it.run(), it.publications(), it.report());
+            case BarnCommand.CommitRun it ->
+                    mayReport(it.run(), it.publications(), it.report())
+                            && resolvesOnlyItsQueue(it.run(), it.bookmarks().keySet());
+            case BarnCommand.HoldRun it ->
+                    mayReport(it.run(), it.publications(), it.report())
+                            && resolvesOnlyItsQueue(it.run(), it.bookmarks().keySet());
             case BarnCommand.EndRun it ->
                     mayReport(it.run(), List.of(), it.report()) && isNew(it.retry());
             // A worker abandons a commit that cannot finish. Only a user releases a held run.
@@ -110,6 +117,17 @@ public record WorkerRights(String node, BarnImage image) {
                 new AssignedFiles(Objects.requireNonNull(image.assignments().get(run)));
         return files.contain(publications, report)
                 && (report == null || (report.run().equals(run) && ownIn(run, report.herd())));
+    }
+
+    /** The bookmarks of dead-letter queues belong to the whole herd, unlike those of sources. */
+    private boolean resolvesOnlyItsQueue(String run, Set<String> sources) {
+        Optional<String> queue =
+                Optional.ofNullable(image.assignments().get(run))
+                        .map(Assignment::replay)
+                        .map(it -> RowReplay.queue(it.run()));
+        return sources.stream()
+                .filter(RowReplay::isQueue)
+                .allMatch(it -> queue.equals(Optional.of(it)));
     }
 
     /** A retry with the ID of an evicted run could replace the files of that run. */

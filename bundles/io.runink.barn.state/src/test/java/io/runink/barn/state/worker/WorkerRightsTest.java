@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.barn.Bookmark;
 import io.runink.api.barn.Fact;
 import io.runink.api.barn.Facts;
 import io.runink.api.barn.Retry;
@@ -129,6 +130,13 @@ final class WorkerRightsTest {
         assertDenied(commit(OTHER, "/w/.w2.csv.ID.1.staged", "/w/w2.csv"));
         assertDenied(Samples.end(OTHER, RunStatus.FAILED));
         assertDenied(
+                new BarnCommand.CommitRun(
+                        OWN,
+                        assignment(OWN).token(),
+                        List.of(),
+                        null,
+                        new TreeMap<>(Map.of("dlq:" + OTHER, new Bookmark("", "all")))));
+        assertDenied(
                 new BarnCommand.EndRun(
                         OWN, RunStatus.FAILED, Samples.report(OTHER, RunStatus.FAILED)));
         assertDenied(
@@ -167,7 +175,8 @@ final class WorkerRightsTest {
         "/w/.w1.csv.ID.1.staged,/w/.runink/w1.csv",
         "/w/.w1.csv.ID.1.staged,/w/a=1/../../w1.csv",
         "/w/.w1.csv.ID.1.staged,/w/w2.csv",
-        "/w/master.key,/w/w1.csv"
+        "/w/master.key,/w/w1.csv",
+        "/w/.w1.csv.ID.1.staged,/w/w1_archive.csv"
     })
     void aCommitCannotMakeAnotherNodeRenameOtherFiles(String staged, String target) {
         assertDenied(commit(OWN, staged, target));

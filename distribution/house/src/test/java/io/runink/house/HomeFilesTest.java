@@ -1,0 +1,53 @@
+package io.runink.house;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Only {@code FileKind} says where governance files are, and few classes know how they travel. */
+final class HomeFilesTest {
+    private static final Pattern DIRECTORY =
+            Pattern.compile(
+                    "home(\\(\\))?\\s*\\.resolve\\(\"(contracts|dags|erasures|history|lineage|logs"
+                            + "|profiles|quarantine|rows|shared|staged|undo)[\"/]");
+
+    @Test
+    void noBundleBuildsThePathOfAGovernanceDirectory() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path source : House.sources()) {
+            if (DIRECTORY.matcher(Files.readString(source)).find()) {
+                found.add(String.valueOf(source.getFileName()));
+            }
+        }
+
+        // These belong to the released API, which cannot depend on a library.
+        assertThat(found).containsExactlyInAnyOrder("ServerLog.java", "RowIndex.java");
+    }
+
+    @Test
+    void servicesThatOnlyReadAndWriteFilesDoNotAskWhetherTheyAreReplicated() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.runink.servicekit..",
+                        "io.runink.audit..",
+                        "io.runink.preview..",
+                        "io.runink.provenance..",
+                        "io.runink.quarantine..",
+                        "io.runink.operations.run..",
+                        "io.runink.operations.state..",
+                        "io.runink.lineage.catalog..")
+                .and()
+                .doNotHaveSimpleName("HomeStore")
+                .should()
+                .callMethod("io.runink.api.node.HomeReplica", "active")
+                .check(House.all());
+    }
+}
