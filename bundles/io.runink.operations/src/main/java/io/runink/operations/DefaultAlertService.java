@@ -12,6 +12,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.operations.alert.Deliveries;
 import io.runink.operations.alert.Receivers;
 import io.runink.operations.deploy.DeploymentCatalog;
+import io.runink.operations.deploy.Scheduling;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -43,10 +45,18 @@ public final class DefaultAlertService implements AlertService {
     private static final int RUNS_MAX = 100;
 
     private final Services services;
+    private final Supplier<RefreshService> refresh;
+    private final Supplier<Forwarder> forwarder;
+    private final Supplier<Notifier> notifier;
+    private final Scheduling scheduling;
 
     @Activate
     public DefaultAlertService(@Reference Services services) {
         this.services = services;
+        this.refresh = services.lazy(RefreshService.class);
+        this.forwarder = services.lazy(Forwarder.class);
+        this.notifier = services.lazy(Notifier.class);
+        this.scheduling = new Scheduling(services);
     }
 
     @Override
@@ -55,7 +65,7 @@ public final class DefaultAlertService implements AlertService {
                 context(caller).runs().list().stream()
                         .filter(it -> caller.selects(it.herd()))
                         .toList();
-        DeploymentCatalog deployments = new DeploymentCatalog(context(caller));
+        DeploymentCatalog deployments = new DeploymentCatalog(context(caller), scheduling);
         Deliveries deliveries = deliveries(caller);
         return new Overview(
                 Instant.now(),
@@ -76,8 +86,8 @@ public final class DefaultAlertService implements AlertService {
 
     private @Nullable List<RefreshService.DatasetStatus> notCurrent(Caller caller) {
         try {
-            return services
-                    .need(RefreshService.class)
+            return refresh
+                    .get()
                     .states(
                             caller,
                             new RefreshService.StateQuery(
@@ -152,7 +162,7 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public ReceiverList receivers(Caller caller) {
-        SortedMap<String, Receiver> all = new Receivers(context(caller)).all();
+        SortedMap<String, Receiver> all = receiversOf(caller).all();
         return new ReceiverList(
                 all.values().stream().map(Receivers::describe).toList(),
                 deliveries(caller.inHerd("")).receivers().stream()
@@ -162,12 +172,12 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public ReceiverDetail receiver(Caller caller, ReceiverName receiver) {
-        return Receivers.describe(new Receivers(context(caller)).find(receiver.name()));
+        return Receivers.describe(receiversOf(caller).find(receiver.name()));
     }
 
     @Override
     public ReceiverDetail putReceiver(Caller caller, ReceiverRequest request) {
-        return Receivers.describe(new Receivers(context(caller)).put(request));
+        return Receivers.describe(receiversOf(caller).put(request));
     }
 
     @Override
@@ -178,14 +188,13 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public TestDelivery testReceiver(Caller caller, ReceiverName receiver) {
-        Forwarder forwarder = services.need(Forwarder.class);
-        if (forwarder.required()) {
-            return forwarder.forward(ForwardedCall.TEST_RECEIVER, caller, receiver);
+        if (forwarder.get().required()) {
+            return forwarder.get().forward(ForwardedCall.TEST_RECEIVER, caller, receiver);
         }
 
         context(caller).require(Action.NODE_WRITE, Policy.ALL);
-        Receiver found = new Receivers(context(caller)).find(receiver.name());
-        services.need(Notifier.class).test(found);
+        Receiver found = receiversOf(caller).find(receiver.name());
+        notifier.get().test(found);
         return new TestDelivery(found.name(), true);
     }
 
@@ -193,9 +202,7 @@ public final class DefaultAlertService implements AlertService {
     public ChannelList channels(Caller caller) {
         context(caller).requireSomewhere(Action.HERD_READ);
         return new ChannelList(
-                services.need(Notifier.class).channels().stream()
-                        .map(DefaultAlertService::describe)
-                        .toList());
+                notifier.get().channels().stream().map(DefaultAlertService::describe).toList());
     }
 
     private static AlertChannel describe(ChannelDescriptor channel) {
@@ -207,6 +214,10 @@ public final class DefaultAlertService implements AlertService {
                                 new ChannelSetting(
                                         it.name(), it.standard(), it.secret(), it.description()))
                         .toList());
+    }
+
+    private Receivers receiversOf(Caller caller) {
+        return new Receivers(context(caller), notifier);
     }
 
     private ServiceContext context(Caller caller) {

@@ -12,6 +12,7 @@ import io.runink.service.deploy.BackfillDetail;
 import io.runink.service.deploy.BackfillService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -21,28 +22,29 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultBackfillService implements BackfillService {
 
     private final Services services;
+    private final Supplier<Triggers> triggers;
 
     @Activate
     public DefaultBackfillService(@Reference Services services) {
         this.services = services;
+        this.triggers = services.lazy(Triggers.class);
     }
 
     @Override
     public BackfillDetail create(Caller caller, BackfillRequest request) {
-        Backfill backfill = NewBackfill.of(context(caller), request).backfill();
+        Backfill backfill = NewBackfill.of(context(caller), triggers, request).backfill();
         context(caller).barn().submit(new BarnCommand.OpenBackfill(backfill));
         return show(caller, new BackfillId(backfill.id()));
     }
 
     @Override
     public BackfillPlan plan(Caller caller, BackfillRequest request) {
-        return NewBackfill.of(context(caller), request)
-                .plan(services.need(Triggers.class).partitions());
+        return NewBackfill.of(context(caller), triggers, request).plan(triggers.get().partitions());
     }
 
     @Override
     public BackfillList list(Caller caller, PageRequest page) {
-        BackfillCatalog catalog = new BackfillCatalog(context(caller));
+        BackfillCatalog catalog = catalog(caller);
         Page<Backfill> found =
                 page.latest(
                         catalog.all().stream().filter(it -> caller.selects(it.herd())).toList(),
@@ -55,7 +57,7 @@ public final class DefaultBackfillService implements BackfillService {
 
     @Override
     public BackfillDetail show(Caller caller, BackfillId backfill) {
-        BackfillCatalog catalog = new BackfillCatalog(context(caller));
+        BackfillCatalog catalog = catalog(caller);
         return catalog.describe(catalog.find(backfill.id()));
     }
 
@@ -70,9 +72,13 @@ public final class DefaultBackfillService implements BackfillService {
     }
 
     private BackfillDetail setStopped(Caller caller, BackfillId backfill, boolean stopped) {
-        String id = new BackfillCatalog(context(caller)).find(backfill.id()).id();
+        String id = catalog(caller).find(backfill.id()).id();
         context(caller).barn().submit(new BarnCommand.StopBackfill(id, stopped));
         return show(caller, new BackfillId(id));
+    }
+
+    private BackfillCatalog catalog(Caller caller) {
+        return new BackfillCatalog(context(caller), triggers);
     }
 
     private ServiceContext context(Caller caller) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -41,10 +42,20 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     private static final Duration TOKEN_LIFE_MAX = Duration.ofDays(30);
 
     private final Services services;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<BarnCluster> barnCluster;
+    private final Supplier<ClusterStorage> clusterStorage;
+    private final Supplier<Forwarder> forwarder;
+    private final Supplier<ErasureLog> erasureLog;
 
     @Activate
     public DefaultClusterAdmin(@Reference Services services) {
         this.services = services;
+        this.platformBarn = services.lazy(Barn.class);
+        this.barnCluster = services.lazy(BarnCluster.class);
+        this.clusterStorage = services.lazy(ClusterStorage.class);
+        this.forwarder = services.lazy(Forwarder.class);
+        this.erasureLog = services.lazy(ErasureLog.class);
     }
 
     @Override
@@ -52,8 +63,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
         BarnCluster.Status barn = barn(caller);
         boolean led = barn.state().equals("ready") && barn.leader() != null;
         try {
-            return new BarnStatus(
-                    barn, led ? services.need(ClusterStorage.class).copies().orElse(null) : null);
+            return new BarnStatus(barn, led ? clusterStorage.get().copies().orElse(null) : null);
         } catch (RuninkException e) {
             // The Barn's own status is most needed when the index of the files cannot be read.
             return new BarnStatus(barn, null);
@@ -62,7 +72,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
 
     private BarnCluster.Status barn(Caller caller) {
         new ServiceContext(services, caller).requireSomewhere(Action.HERD_READ);
-        return services.need(BarnCluster.class).status();
+        return barnCluster.get().status();
     }
 
     @Override
@@ -73,7 +83,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     @Override
     public RemovedMember remove(Caller caller, MemberName request) {
         storage(caller, "member:" + request.name()).requireCopiesWithout(request.name());
-        services.need(BarnCluster.class).remove(request.name());
+        barnCluster.get().remove(request.name());
         return new RemovedMember(request.name());
     }
 
@@ -86,9 +96,8 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     public BarnBackup backup(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
         // A partial backup omits the sealed files, so a worker can write it alone.
-        if ((request.encrypt() || !request.partial())
-                && services.need(Forwarder.class).required()) {
-            BackupContents copied = services.need(Forwarder.class).backup(caller, request);
+        if ((request.encrypt() || !request.partial()) && forwarder.get().required()) {
+            BackupContents copied = forwarder.get().backup(caller, request);
             return new BarnBackup(request.file(), copied.revision(), copied);
         }
         ClusterStorage storage = storage(caller, "barn:backup");
@@ -103,7 +112,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     public BarnBackup verify(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
         new ServiceContext(services, caller).require(Action.NODE_WRITE, Policy.ALL);
-        BackupContents contents = services.need(ClusterStorage.class).verify(request.file());
+        BackupContents contents = clusterStorage.get().verify(request.file());
         return new BarnBackup(request.file(), contents.revision(), contents);
     }
 
@@ -113,7 +122,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
             return new LostFiles(storage(caller, "barn:forget-files").lost(true), true);
         }
         new ServiceContext(services, caller).require(Action.NODE_WRITE, Policy.ALL);
-        return new LostFiles(services.need(ClusterStorage.class).lost(false), false);
+        return new LostFiles(clusterStorage.get().lost(false), false);
     }
 
     @Override
@@ -150,7 +159,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     @Override
     public RestoredHome restore(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
-        ErasureLog erasures = services.need(ErasureLog.class);
+        ErasureLog erasures = erasureLog.get();
         ClusterStorage storage = storage(caller, "barn:restore");
         Path former;
         List<String> undone;
@@ -246,17 +255,17 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
 
     /** Waits for the Barn, since a node that has just started has no leader yet. */
     private BarnCluster ready() {
-        services.need(Barn.class);
-        return services.need(BarnCluster.class);
+        Barn _ = platformBarn.get();
+        return barnCluster.get();
     }
 
     private ClusterStorage storage(Caller caller, String resource) {
         new ServiceContext(services, caller).requireChange(Action.NODE_WRITE, Policy.ALL, resource);
-        return services.need(ClusterStorage.class);
+        return clusterStorage.get();
     }
 
     private BarnCluster change(Caller caller, String resource) {
         new ServiceContext(services, caller).requireChange(Action.NODE_WRITE, Policy.ALL, resource);
-        return services.need(BarnCluster.class);
+        return barnCluster.get();
     }
 }

@@ -12,10 +12,12 @@ import io.runink.api.plugin.PluginAdmin;
 import io.runink.operations.plugin.SettingCanary;
 import io.runink.operations.settings.ClusterSettings;
 import io.runink.operations.settings.SettingValues;
+import io.runink.operations.settings.SettingsStores;
 import io.runink.service.Caller;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.golden.GoldenResult;
+import io.runink.service.golden.GoldenTests;
 import io.runink.service.plugin.ConfigService;
 import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.Services;
@@ -23,6 +25,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,12 +36,20 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultConfigService implements ConfigService {
 
     private final Services services;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<HomeSettings> home;
+    private final Supplier<PluginAdmin> plugins;
+    private final Supplier<GoldenTests> golden;
     private final ClusterSettings cluster;
 
     @Activate
     public DefaultConfigService(@Reference Services services) {
         this.services = services;
-        this.cluster = new ClusterSettings(services);
+        this.platformBarn = services.lazy(Barn.class);
+        this.home = services.lazy(HomeSettings.class);
+        this.plugins = services.lazy(PluginAdmin.class);
+        this.golden = services.lazy(GoldenTests.class);
+        this.cluster = new ClusterSettings(new SettingsStores(services));
     }
 
     @Override
@@ -46,8 +57,8 @@ public final class DefaultConfigService implements ConfigService {
         new ServiceContext(services, caller).requireSomewhere(Action.HERD_READ);
         Optional<SharedSettings> shared = cluster.read(caller);
         List<Keys> all = new ArrayList<>();
-        plugins().installed().forEach(it -> all.add(Keys.of(it)));
-        plugins().services().forEach((name, keys) -> all.add(Keys.of(name, keys)));
+        plugins.get().installed().forEach(it -> all.add(Keys.of(it)));
+        plugins.get().services().forEach((name, keys) -> all.add(Keys.of(name, keys)));
         return response(caller, all, shared.orElse(null), null);
     }
 
@@ -80,12 +91,10 @@ public final class DefaultConfigService implements ConfigService {
         ServiceContext context = new ServiceContext(services, caller);
         context.require(Action.NODE_WRITE, Policy.ALL);
         var _ = cluster.sync();
-        Plugin plugin = plugins().plugin(request.service());
+        Plugin plugin = plugins.get().plugin(request.service());
         String name = plugin.name();
-        String value =
-                services.need(HomeSettings.class)
-                        .validate(name, request.setting(), request.value());
-        return new SettingCanary(context, plugin, request.setting(), value)
+        String value = home.get().validate(name, request.setting(), request.value());
+        return new SettingCanary(context, golden, plugin, request.setting(), value)
                 .compare(request.run(), request.herd());
     }
 
@@ -107,15 +116,14 @@ public final class DefaultConfigService implements ConfigService {
         String key = name + "/" + (herd == null ? setting : known.getFirst().inHerd(herd));
         String resource = "config:" + key + (node == null ? "" : "@" + node);
         context.requireChange(Action.NODE_WRITE, Policy.ALL, resource);
-        if (!plugins().services().containsKey(name)) {
+        if (!plugins.get().services().containsKey(name)) {
             new AccessControl(services)
                     .recordOwnerChange(caller, Action.NODE_WRITE, Policy.ALL, resource);
         }
         if (cluster.active()) {
             cluster.set(caller, node, HomeSettings.CONFIG + key, value);
         } else {
-            services.need(HomeSettings.class)
-                    .write(HomeSettings.CONFIG + key, value, services.kernel().home());
+            home.get().write(HomeSettings.CONFIG + key, value, services.kernel().home());
         }
         Keys changed = new Keys(name, known, all.uniform());
         return response(caller, List.of(changed), cluster.read(caller).orElse(null), node);
@@ -132,12 +140,12 @@ public final class DefaultConfigService implements ConfigService {
         if (herd == null) {
             return;
         }
-        if (plugins().services().containsKey(all.name())) {
+        if (plugins.get().services().containsKey(all.name())) {
             throw ServiceError.WRONG_USAGE.exception(
                     "'" + all.name() + "' is a service of the node, which all herds share",
                     "omit '--for-herd'");
         }
-        Barn barn = services.need(Barn.class);
+        Barn barn = platformBarn.get();
         if (!Herd.validName(herd) || (sets && !barn.image().herds().containsKey(herd))) {
             throw ServiceError.WRONG_USAGE.exception(
                     "herd '" + herd + "' does not exist", "list the herds with 'runi herd list'");
@@ -152,8 +160,7 @@ public final class DefaultConfigService implements ConfigService {
     private String validate(String name, List<ConfigKey> known, ChangeSetting request) {
         return request.value().isEmpty() && !known.isEmpty()
                 ? ""
-                : services.need(HomeSettings.class)
-                        .validate(name, request.setting(), request.value());
+                : home.get().validate(name, request.setting(), request.value());
     }
 
     /**
@@ -173,11 +180,11 @@ public final class DefaultConfigService implements ConfigService {
 
     /** A service of the node takes precedence over a plugin of the same name. */
     private Keys find(String name) {
-        return plugins().services().entrySet().stream()
+        return plugins.get().services().entrySet().stream()
                 .filter(it -> it.getKey().equals(name) || it.getKey().endsWith("." + name))
                 .findFirst()
                 .map(it -> Keys.of(it.getKey(), it.getValue()))
-                .orElseGet(() -> Keys.of(plugins().plugin(name)));
+                .orElseGet(() -> Keys.of(plugins.get().plugin(name)));
     }
 
     private SettingList response(
@@ -193,7 +200,8 @@ public final class DefaultConfigService implements ConfigService {
         }
         ServiceContext context = new ServiceContext(services, caller);
         SettingValues values =
-                new SettingValues(plugins(), shared, node, it -> context.may(Action.HERD_READ, it));
+                new SettingValues(
+                        plugins.get(), shared, node, it -> context.may(Action.HERD_READ, it));
         List<Setting> settings = new ArrayList<>();
         for (Keys it : all) {
             it.keys()
@@ -201,9 +209,5 @@ public final class DefaultConfigService implements ConfigService {
                             settings.add(values.of(it.name(), key, it.uniform().contains(key))));
         }
         return new SettingList(settings, Revision.of(settings));
-    }
-
-    private PluginAdmin plugins() {
-        return services.need(PluginAdmin.class);
     }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -39,10 +40,14 @@ public final class DefaultDecisionLogService implements DecisionLogService {
     private static final String ROTATION = "signing-key:rotate";
 
     private final Services services;
+    private final Supplier<Forwarder> forwarder;
+    private final Supplier<DecisionLog> decisions;
 
     @Activate
     public DefaultDecisionLogService(@Reference Services services) {
         this.services = services;
+        this.forwarder = services.lazy(Forwarder.class);
+        this.decisions = services.lazy(DecisionLog.class);
     }
 
     @Override
@@ -58,14 +63,13 @@ public final class DefaultDecisionLogService implements DecisionLogService {
 
     @Override
     public SigningKeys rotateKey(Caller caller) {
-        Forwarder forwarder = services.need(Forwarder.class);
-        if (forwarder.required()) {
-            return forwarder.forward(ForwardedCall.ROTATE_SIGNING_KEY, caller, "");
+        if (forwarder.get().required()) {
+            return forwarder.get().forward(ForwardedCall.ROTATE_SIGNING_KEY, caller, "");
         }
 
         AccessControl access = new AccessControl(services);
         access.requireChange(caller, Action.NODE_WRITE, Policy.ALL, ROTATION);
-        DecisionLog log = services.need(DecisionLog.class);
+        DecisionLog log = decisions.get();
         log.rotate();
         access.recordOwnerChange(caller, Action.NODE_WRITE, Policy.ALL, ROTATION);
         return keys(log);
@@ -188,7 +192,7 @@ public final class DefaultDecisionLogService implements DecisionLogService {
         context.require(Action.LOG_READ, herd.isEmpty() ? Policy.ALL : herd);
         // A linearizable read brings this node's copy of the log up to date.
         context.barn().image();
-        return context.need(DecisionLog.class);
+        return decisions.get();
     }
 
     private static Optional<String> text(@Nullable InputFile file) {

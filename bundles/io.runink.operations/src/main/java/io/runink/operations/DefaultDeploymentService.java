@@ -6,7 +6,7 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Deployments;
+import io.runink.api.lineage.PipelineEvents;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.run.RunRequest;
 import io.runink.api.workflow.Workflows;
@@ -14,6 +14,7 @@ import io.runink.operations.deploy.BackfillCatalog;
 import io.runink.operations.deploy.Deployer;
 import io.runink.operations.deploy.DeploymentCatalog;
 import io.runink.operations.deploy.DeploymentRequests;
+import io.runink.operations.deploy.Scheduling;
 import io.runink.operations.run.RunPreviews;
 import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
@@ -25,6 +26,8 @@ import io.runink.service.deploy.DeploymentDetail;
 import io.runink.service.deploy.DeploymentService;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.launch.RunPreview;
+import io.runink.service.lineage.LineageQueries;
+import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.run.RunService;
 import io.runink.service.run.SubmittedRun;
@@ -37,6 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -46,24 +51,36 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultDeploymentService implements DeploymentService {
 
     private final Services services;
+    private final Supplier<DagRegistry> registry;
+    private final Supplier<LineageQueries> lineage;
+    private final Supplier<PipelineEvents> events;
+    private final Supplier<RunService> runs;
+    private final Supplier<Workflows> workflows;
+    private final Scheduling scheduling;
 
     @Activate
     public DefaultDeploymentService(@Reference Services services) {
         this.services = services;
+        this.registry = services.lazy(DagRegistry.class);
+        this.lineage = services.lazy(LineageQueries.class);
+        this.events = services.lazy(PipelineEvents.class);
+        this.runs = services.lazy(RunService.class);
+        this.workflows = services.lazy(Workflows.class);
+        this.scheduling = new Scheduling(services);
     }
 
     @Override
     public DeployResult deploy(Caller caller, DeployRequest request) {
         if (request.herd().isEmpty()) {
-            return new Deployer(context(caller), request, null).deploy();
+            return deployer(caller, request, null).deploy();
         }
         HerdNames.require(request.herd());
-        return new Deployer(context(caller.inHerd(request.herd())), request, null).deploy();
+        return deployer(caller.inHerd(request.herd()), request, null).deploy();
     }
 
     @Override
     public DeployResult deployFile(Caller caller, FileDeployRequest request) {
-        return new Deployer(context(caller), request.settings(), request.file()).deploy();
+        return deployer(caller, request.settings(), request.file()).deploy();
     }
 
     @Override
@@ -85,9 +102,7 @@ public final class DefaultDeploymentService implements DeploymentService {
     @Override
     public DeploymentDetail show(Caller caller, DeploymentName deployment) {
         Deployed found = find(caller, deployment);
-        return catalog(caller)
-                .describe(
-                        found, new BackfillCatalog(context(caller)).unfinished(found.deployment()));
+        return catalog(caller).describe(found, backfills(caller).unfinished(found.deployment()));
     }
 
     @Override
@@ -98,15 +113,12 @@ public final class DefaultDeploymentService implements DeploymentService {
             return new WaitExplanation(
                     null, show(caller, new DeploymentName(caller.herd(), name)), null);
         }
-        BackfillCatalog backfills = new BackfillCatalog(context(caller));
+        BackfillCatalog backfills = backfills(caller);
         Optional<Backfill> backfill = backfills.match(name);
         if (backfill.isPresent() && context(caller).runs().find(name).isEmpty()) {
             return new WaitExplanation(null, null, backfills.describe(backfill.get()));
         }
-        return new WaitExplanation(
-                services.need(RunService.class).why(caller, new RunService.RunId(name)),
-                null,
-                null);
+        return new WaitExplanation(runs.get().why(caller, new RunService.RunId(name)), null, null);
     }
 
     @Override
@@ -126,41 +138,40 @@ public final class DefaultDeploymentService implements DeploymentService {
                 .submit(
                         new BarnCommand.PauseDeployment(
                                 found.herd(), found.name(), paused, Instant.now()));
-        DeploymentCatalog catalog = catalog(caller);
-        return catalog.describe(catalog.find(found.herd(), found.name()));
+        return catalog(caller)
+                .describe(DeploymentCatalog.find(context(caller), found.herd(), found.name()));
     }
 
     @Override
     public SubmittedRun run(Caller caller, ManualRun run) {
         ServiceContext context = context(caller);
-        Deployment found = catalog(caller).find(run.herd(), run.name()).deployment();
+        Deployment found = DeploymentCatalog.find(context, run.herd(), run.name()).deployment();
         List<RunRequest> requests = requests(context, found, run);
         // The deployed values were admitted, but others may select datasets with stricter masks.
         if (!run.set().isEmpty()) {
             Caller inHerd = caller.inHerd(found.herd()).at(Path.of(found.workspace()));
             for (RunRequest it : requests) {
-                services.need(DagRegistry.class)
-                        .admit(inHerd, DagRegistry.AdmissionRequest.of(it, ""));
+                registry.get().admit(inHerd, DagRegistry.AdmissionRequest.of(it, ""));
             }
         }
         if (found.workflow().isEmpty()) {
             return SubmittedRun.of(context.runs().submit(requests.getFirst(), null));
         }
-        new WorkflowCatalog(context).requireServer();
-        return SubmittedRun.ofWorkflow(
-                services.need(Workflows.class).open(caller.who(), requests, null));
+        new WorkflowCatalog(context, workflows).requireServer();
+        return SubmittedRun.ofWorkflow(workflows.get().open(caller.who(), requests, null));
     }
 
     @Override
     public RunPreview preview(Caller caller, ManualRun run) {
-        Deployment found = catalog(caller).find(run.herd(), run.name()).deployment();
+        Deployment found =
+                DeploymentCatalog.find(context(caller), run.herd(), run.name()).deployment();
         return new RunPreviews(context(caller)).of(requests(context(caller), found, run));
     }
 
     @Override
     public PartitionList partitions(Caller caller, PartitionQuery query) {
-        DeploymentCatalog catalog = catalog(caller);
-        return catalog.partitions(catalog.find(query.herd(), query.name()))
+        return catalog(caller)
+                .partitions(DeploymentCatalog.find(context(caller), query.herd(), query.name()))
                 .list(query, Instant.now());
     }
 
@@ -204,7 +215,9 @@ public final class DefaultDeploymentService implements DeploymentService {
         String hook = request.hook();
         String herd = request.herd().isEmpty() ? herdOf(caller, hook) : request.herd();
         SortedMap<String, DeploymentDetail.HookCall> calls = new TreeMap<>();
-        services.need(Deployments.class)
+        scheduling
+                .deployments()
+                .get()
                 .call(caller.who(), herd, hook, request.key(), request.again())
                 .forEach((name, call) -> calls.put(name, DeploymentDetail.HookCall.of(call)));
         return new HookResult(herd, hook, request.key(), services.kernel().server(), calls);
@@ -229,11 +242,20 @@ public final class DefaultDeploymentService implements DeploymentService {
     }
 
     private Deployed find(Caller caller, DeploymentName deployment) {
-        return catalog(caller).find(deployment.herd(), deployment.name());
+        return DeploymentCatalog.find(context(caller), deployment.herd(), deployment.name());
     }
 
     private DeploymentCatalog catalog(Caller caller) {
-        return new DeploymentCatalog(context(caller));
+        return new DeploymentCatalog(context(caller), scheduling);
+    }
+
+    private BackfillCatalog backfills(Caller caller) {
+        return new BackfillCatalog(context(caller), scheduling.triggers());
+    }
+
+    private Deployer deployer(
+            Caller caller, DeployRequest request, @Nullable CompilationRequest file) {
+        return new Deployer(context(caller), scheduling, registry, lineage, events, request, file);
     }
 
     private ServiceContext context(Caller caller) {

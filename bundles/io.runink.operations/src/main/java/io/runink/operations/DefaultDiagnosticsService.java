@@ -2,8 +2,11 @@ package io.runink.operations;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
+import io.runink.api.command.Retention;
 import io.runink.api.engine.Engine;
 import io.runink.api.herd.IsolationLevel;
+import io.runink.api.secret.SecretStore;
+import io.runink.api.slice.SliceMonitor;
 import io.runink.api.web.SignIn;
 import io.runink.operations.engine.EngineCheck;
 import io.runink.operations.engine.EngineStore;
@@ -17,6 +20,7 @@ import io.runink.spi.isolation.Capabilities;
 import io.runink.spi.isolation.Launcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -26,15 +30,25 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultDiagnosticsService implements DiagnosticsService {
 
     private final Services services;
+    private final Supplier<Launcher> launcher;
+    private final Supplier<SignIn> signIn;
+    private final Supplier<SecretStore> secrets;
+    private final Supplier<Retention> retention;
+    private final Supplier<SliceMonitor> monitor;
 
     @Activate
     public DefaultDiagnosticsService(@Reference Services services) {
         this.services = services;
+        this.launcher = services.lazy(Launcher.class);
+        this.signIn = services.lazy(SignIn.class);
+        this.secrets = services.lazy(SecretStore.class);
+        this.retention = services.lazy(Retention.class);
+        this.monitor = services.lazy(SliceMonitor.class);
     }
 
     @Override
     public MachineChecks machine(Caller caller) {
-        Capabilities machine = services.need(Launcher.class).capabilities();
+        Capabilities machine = launcher.get().capabilities();
         List<LevelCheck> levels =
                 List.of(IsolationLevel.values()).reversed().stream()
                         .map(it ->
@@ -46,19 +60,19 @@ public final class DefaultDiagnosticsService implements DiagnosticsService {
                                                 .map(Capabilities.Missing::remedy)
                                                 .orElse(null)))
                         .toList();
+        ServiceContext context = new ServiceContext(services, caller);
         List<Capabilities.Fact> checks =
-                new ArrayList<>(new HomeChecks(new ServiceContext(services, caller)).all());
+                new ArrayList<>(new HomeChecks(context, secrets, retention).all());
         checks.addAll(machine.facts());
-        checks.add(SliceReuseCheck.of(new ServiceContext(services, caller), checks));
+        checks.add(SliceReuseCheck.of(context, launcher.get(), monitor, checks));
         return new MachineChecks(strongest(machine), levels, checks, machine);
     }
 
     @Override
     public IsolationChecks isolation(Caller caller) {
-        Launcher launcher = services.need(Launcher.class);
-        Capabilities machine = launcher.capabilities();
+        Capabilities machine = launcher.get().capabilities();
         List<MechanismCheck> mechanisms =
-                launcher.mechanisms().stream()
+                launcher.get().mechanisms().stream()
                         .map(it ->
                                 new MechanismCheck(
                                         it.name(),
@@ -76,7 +90,7 @@ public final class DefaultDiagnosticsService implements DiagnosticsService {
         // The result names users of all herds.
         new ServiceContext(services, caller).require(Action.NODE_WRITE, Policy.ALL);
         return new CheckList(
-                services.need(SignIn.class).checks().stream()
+                signIn.get().checks().stream()
                         .map(it ->
                                 new Capabilities.Fact(
                                         it.name(), it.good(), it.finding(), it.remedy()))

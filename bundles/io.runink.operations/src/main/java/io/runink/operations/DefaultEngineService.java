@@ -9,10 +9,12 @@ import io.runink.api.engine.StagingBucket;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.node.HomeSettings;
+import io.runink.api.plan.Planner;
 import io.runink.api.run.RunReport;
 import io.runink.operations.engine.EngineAdvisor;
 import io.runink.operations.engine.EngineStore;
 import io.runink.operations.settings.ClusterSettings;
+import io.runink.operations.settings.SettingsStores;
 import io.runink.service.Caller;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
@@ -22,6 +24,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -34,13 +37,17 @@ public final class DefaultEngineService implements EngineService {
     private static final String FILE_SCHEME = "file://";
 
     private final Services services;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<Planner> planner;
     private final ClusterSettings cluster;
     private final EngineStore store;
 
     @Activate
     public DefaultEngineService(@Reference Services services) {
         this.services = services;
-        this.cluster = new ClusterSettings(services);
+        this.platformBarn = services.lazy(Barn.class);
+        this.planner = services.lazy(Planner.class);
+        this.cluster = new ClusterSettings(new SettingsStores(services));
         this.store = new EngineStore(services.kernel().home());
     }
 
@@ -142,7 +149,7 @@ public final class DefaultEngineService implements EngineService {
 
     private SharedSettings shared() {
         var _ = cluster.sync();
-        return SharedSettings.of(services.need(Barn.class).image());
+        return SharedSettings.of(platformBarn.get().image());
     }
 
     /** The node executes this software, so only a local caller can change its location. */
@@ -191,7 +198,10 @@ public final class DefaultEngineService implements EngineService {
         try {
             EngineAdvisor advisor =
                     new EngineAdvisor(
-                            new ServiceContext(services, caller), request.dag(), request.digest());
+                            new ServiceContext(services, caller),
+                            planner,
+                            request.dag(),
+                            request.digest());
             RunReport report = request.report();
             return new EngineSuggestion(
                     (report == null ? advisor.before(request.inputs()) : advisor.after(report))

@@ -8,6 +8,7 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.error.EditDistance;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.EnvironmentFile;
+import io.runink.api.herd.EnvironmentReader;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
 import io.runink.api.herd.IsolationLevel;
@@ -21,17 +22,20 @@ import io.runink.service.PageRequest;
 import io.runink.service.ServiceError;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.herd.HerdService;
+import io.runink.service.plan.PlanService;
 import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TextFile;
+import io.runink.spi.isolation.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -41,10 +45,18 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultHerdService implements HerdService {
 
     private final Services services;
+    private final Supplier<HerdReader> herdReader;
+    private final Supplier<EnvironmentReader> environmentReader;
+    private final Supplier<Launcher> launcher;
+    private final Supplier<PlanService> plans;
 
     @Activate
     public DefaultHerdService(@Reference Services services) {
         this.services = services;
+        this.herdReader = services.lazy(HerdReader.class);
+        this.environmentReader = services.lazy(EnvironmentReader.class);
+        this.launcher = services.lazy(Launcher.class);
+        this.plans = services.lazy(PlanService.class);
     }
 
     @Override
@@ -64,8 +76,7 @@ public final class DefaultHerdService implements HerdService {
                         ? null
                         : WorkspaceInitializer.example(
                                 services.kernel().distribution(), request.example());
-        IsolationLevel isolation =
-                WorkspaceEnvironments.isolation(new ServiceContext(services, caller));
+        IsolationLevel isolation = WorkspaceEnvironments.isolation(launcher.get());
         WorkspaceInitializer initializer =
                 new WorkspaceInitializer(
                         example, request.folder(), request.name(), isolation, request.odcs());
@@ -88,8 +99,8 @@ public final class DefaultHerdService implements HerdService {
         }
         String text =
                 WorkspaceInitializer.defaultDefinition(
-                        name, WorkspaceEnvironments.isolation(context));
-        Herd herd = context.value(context.need(HerdReader.class).read(name + ".herd", text));
+                        name, WorkspaceEnvironments.isolation(launcher.get()));
+        Herd herd = context.value(herdReader.get().read(name + ".herd", text));
         context.barn().submit(new BarnCommand.PutHerd(herd));
         return new AppliedHerd(HerdSummary.of(herd));
     }
@@ -128,7 +139,7 @@ public final class DefaultHerdService implements HerdService {
     private HerdSummary register(Caller caller, Path file, String name) {
         ServiceContext context = new ServiceContext(services, caller);
         String text = TextFile.read(file, name);
-        Herd defined = context.value(context.need(HerdReader.class).read(name, text));
+        Herd defined = context.value(herdReader.get().read(name, text));
         // A herd file does not contain the environment, so applying it must not remove that.
         Herd known = context.platformBarn().image().herds().get(defined.name());
         Herd herd = known == null ? defined : defined.in(known.environment());
@@ -243,7 +254,12 @@ public final class DefaultHerdService implements HerdService {
     }
 
     private WorkspaceEnvironments workspace(Caller caller) {
-        return new WorkspaceEnvironments(new ServiceContext(services, caller));
+        return new WorkspaceEnvironments(
+                new ServiceContext(services, caller),
+                herdReader,
+                environmentReader,
+                launcher,
+                plans);
     }
 
     private static RuntimeException unknown(String name, String remedy) {

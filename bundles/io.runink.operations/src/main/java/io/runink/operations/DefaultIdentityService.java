@@ -7,7 +7,6 @@ import io.runink.api.access.Policy;
 import io.runink.api.access.PolicyVersion;
 import io.runink.api.access.Principal;
 import io.runink.api.access.Verdict;
-import io.runink.api.barn.Barn;
 import io.runink.api.web.SignIn;
 import io.runink.api.web.WebServer;
 import io.runink.service.Caller;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -34,31 +34,39 @@ public final class DefaultIdentityService implements IdentityService {
     private static final String SIGN_OUT = "sign-in/out";
 
     private final Services services;
+    private final Supplier<Authorizer> authorizer;
+    private final Supplier<WebServer> webServer;
+    private final Supplier<SignIn> signIn;
 
     @Activate
     public DefaultIdentityService(@Reference Services services) {
         this.services = services;
+        this.authorizer = services.lazy(Authorizer.class);
+        this.webServer = services.lazy(WebServer.class);
+        this.signIn = services.lazy(SignIn.class);
     }
 
     @Override
     public Identity whoAmI(Caller caller) {
         Principal who = caller.who();
-        List<String> herds =
-                List.copyOf(new ServiceContext(services, caller).barn().image().herds().keySet());
+        ServiceContext context = new ServiceContext(services, caller);
+        List<String> herds = List.copyOf(context.barn().image().herds().keySet());
         Map<String, Map<String, String>> denials = new TreeMap<>();
         if (!isOwner(who)) {
             // A user who may not read the policies may still see their decisions.
             SortedMap<String, PolicyVersion> policies =
-                    services.need(Barn.class).image().governance().policies();
+                    context.platformBarn().image().governance().policies();
             Stream.concat(herds.stream(), Stream.of(Policy.ALL))
-                    .forEach(it -> denials.put(it, denials(who, it, policies)));
+                    .forEach(it -> denials.put(it, denials(authorizer.get(), who, it, policies)));
         }
         return new Identity(who.name(), isOwner(who), who.groups(), herds, denials, SIGN_OUT);
     }
 
-    private Map<String, String> denials(
-            Principal who, String herd, SortedMap<String, PolicyVersion> policies) {
-        Authorizer authorizer = services.need(Authorizer.class);
+    private static Map<String, String> denials(
+            Authorizer authorizer,
+            Principal who,
+            String herd,
+            SortedMap<String, PolicyVersion> policies) {
         Map<String, String> reasons = new TreeMap<>();
         for (Action action : Action.values()) {
             Verdict verdict =
@@ -109,12 +117,8 @@ public final class DefaultIdentityService implements IdentityService {
         if (!Files.exists(services.kernel().home().resolve("run/http.options"))) {
             throw noConsole();
         }
-        URI address =
-                services.need(WebServer.class)
-                        .address()
-                        .orElseThrow(DefaultIdentityService::noConsole);
-        return new ConsoleLink(
-                address + services.need(SignIn.class).ownersLink().replaceFirst("^/", ""));
+        URI address = webServer.get().address().orElseThrow(DefaultIdentityService::noConsole);
+        return new ConsoleLink(address + signIn.get().ownersLink().replaceFirst("^/", ""));
     }
 
     private static RuntimeException noConsole() {

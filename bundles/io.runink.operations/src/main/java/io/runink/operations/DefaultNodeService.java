@@ -2,7 +2,6 @@ package io.runink.operations;
 
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
-import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCluster;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -32,18 +32,20 @@ public final class DefaultNodeService implements NodeService {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final Services services;
+    private final Supplier<BarnCluster> cluster;
 
     @Activate
     public DefaultNodeService(@Reference Services services) {
         this.services = services;
+        this.cluster = services.lazy(BarnCluster.class);
     }
 
     @Override
     public NodeList list(Caller caller) {
         ServiceContext context = new ServiceContext(services, caller);
         context.requireSomewhere(Action.HERD_READ);
-        var members = context.need(BarnCluster.class).status().members();
-        BarnImage image = unfiltered();
+        var members = cluster.get().status().members();
+        BarnImage image = context.platformBarn().image();
         return new NodeList(
                 NodeSummaries.all(
                         members,
@@ -72,11 +74,11 @@ public final class DefaultNodeService implements NodeService {
         Instant now = Instant.now();
         Instant until = now.plus(Objects.requireNonNullElse(request.within(), DEFAULT_DRAIN));
         context.barn().submit(new BarnCommand.DrainNode(node, now, until));
-        BarnImage image = unfiltered();
+        BarnImage image = context.platformBarn().image();
         try {
             while (request.await() && isDraining(node, image)) {
                 Thread.sleep(POLL_INTERVAL);
-                image = unfiltered();
+                image = context.platformBarn().image();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,7 +113,9 @@ public final class DefaultNodeService implements NodeService {
         ServiceContext context = new ServiceContext(services, caller);
         context.require(Action.NODE_WRITE, Policy.ALL);
         NodeRuns failed =
-                NodeRuns.of(NodeRuns.dependent(request.node(), unfiltered()), visibleRuns(context));
+                NodeRuns.of(
+                        NodeRuns.dependent(request.node(), context.platformBarn().image()),
+                        visibleRuns(context));
         context.barn().submit(new BarnCommand.ForgetNode(request.node(), Instant.now()));
         return new ForgottenNode(request.node(), failed.visible(), failed.others());
     }
@@ -130,13 +134,9 @@ public final class DefaultNodeService implements NodeService {
         AccessControl access = new AccessControl(services);
         String change = restricted ? "workers:restrict" : "workers:trust";
         access.requireChange(caller, Action.NODE_WRITE, Policy.ALL, change);
-        services.need(BarnCluster.class).restrictWorkers(restricted);
+        cluster.get().restrictWorkers(restricted);
         access.recordOwnerChange(caller, Action.NODE_WRITE, Policy.ALL, change);
         return new WorkerRestriction(restricted);
-    }
-
-    private BarnImage unfiltered() {
-        return services.need(Barn.class).image();
     }
 
     private static Set<String> visibleRuns(ServiceContext context) {

@@ -15,11 +15,13 @@ import io.runink.api.plugin.StepParameter;
 import io.runink.api.plugin.Verification;
 import io.runink.operations.plugin.PluginCanary;
 import io.runink.operations.settings.ClusterSettings;
+import io.runink.operations.settings.SettingsStores;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
+import io.runink.service.golden.GoldenTests;
 import io.runink.service.plugin.PluginService;
 import io.runink.service.plugin.PluginSummary;
 import io.runink.servicekit.Services;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -42,12 +45,16 @@ public final class DefaultPluginService implements PluginService {
     private static final String ALREADY_INSTALLED = "RNK-PLUGIN-008";
 
     private final Services services;
+    private final Supplier<PluginAdmin> admin;
+    private final Supplier<GoldenTests> golden;
     private final ClusterSettings cluster;
 
     @Activate
     public DefaultPluginService(@Reference Services services) {
         this.services = services;
-        this.cluster = new ClusterSettings(services);
+        this.admin = services.lazy(PluginAdmin.class);
+        this.golden = services.lazy(GoldenTests.class);
+        this.cluster = new ClusterSettings(new SettingsStores(services));
     }
 
     @Override
@@ -224,14 +231,14 @@ public final class DefaultPluginService implements PluginService {
     @Override
     public CanaryResult canary(Caller caller, CanaryUpdate request) {
         PluginAdmin plugins = change(caller, request.name());
-        return new PluginCanary(new ServiceContext(services, caller), plugins)
+        return new PluginCanary(new ServiceContext(services, caller), cluster, golden, plugins)
                 .update(request.name(), request.run());
     }
 
     @Override
     public ChangedPlugin rollback(Caller caller, PluginName request) {
-        var _ = change(caller, request.name());
-        return changed(cluster.rollback(caller, request.name()), true);
+        PluginAdmin plugins = change(caller, request.name());
+        return changed(cluster.rollback(caller, plugins, request.name()), true);
     }
 
     @Override
@@ -296,6 +303,6 @@ public final class DefaultPluginService implements PluginService {
     }
 
     private PluginAdmin plugins() {
-        return services.need(PluginAdmin.class);
+        return admin.get();
     }
 }

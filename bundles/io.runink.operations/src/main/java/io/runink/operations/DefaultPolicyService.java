@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -32,10 +33,14 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultPolicyService implements PolicyService {
 
     private final Services services;
+    private final Supplier<Authorizer> authorizer;
+    private final Supplier<PolicyReader> reader;
 
     @Activate
     public DefaultPolicyService(@Reference Services services) {
         this.services = services;
+        this.authorizer = services.lazy(Authorizer.class);
+        this.reader = services.lazy(PolicyReader.class);
     }
 
     @Override
@@ -85,7 +90,7 @@ public final class DefaultPolicyService implements PolicyService {
                         question.herd(),
                         question.resource(),
                         Instant.now());
-        Verdict verdict = services.need(Authorizer.class).judge(request, policies(caller));
+        Verdict verdict = authorizer.get().judge(request, policies(caller));
         if (context.may(Action.POLICY_READ, Policy.ALL)) {
             return verdict;
         }
@@ -104,8 +109,7 @@ public final class DefaultPolicyService implements PolicyService {
         for (int i = 0; i < files.size(); i++) {
             for (PolicyReader.Expected expected : files.get(i).expected()) {
                 decisions++;
-                Verdict verdict =
-                        services.need(Authorizer.class).judge(expected.request(), policies);
+                Verdict verdict = authorizer.get().judge(expected.request(), policies);
                 if (verdict.permitted() != expected.permitted()) {
                     findings.add(finding(request.files().get(i).name(), expected, verdict));
                 }
@@ -130,9 +134,7 @@ public final class DefaultPolicyService implements PolicyService {
 
     private PolicyReader.PolicyFile read(Caller caller, InputFile file) {
         String text = TextFile.read(file.path(), file.name());
-        return caller.listener()
-                .done(services.need(PolicyReader.class).read(file.name(), text))
-                .value();
+        return caller.listener().done(reader.get().read(file.name(), text)).value();
     }
 
     private SortedMap<String, PolicyVersion> policies(Caller caller) {

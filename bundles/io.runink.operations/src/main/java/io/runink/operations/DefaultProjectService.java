@@ -1,6 +1,7 @@
 package io.runink.operations;
 
 import io.runink.api.access.Action;
+import io.runink.operations.deploy.Planning;
 import io.runink.operations.deploy.ProjectApply;
 import io.runink.operations.deploy.ProjectRollback;
 import io.runink.service.Caller;
@@ -18,15 +19,18 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultProjectService implements ProjectService {
 
     private final Services services;
+    private final Planning planning;
 
     @Activate
     public DefaultProjectService(@Reference Services services) {
         this.services = services;
+        this.planning = new Planning(services);
     }
 
     @Override
     public ApplyResult apply(Caller caller, ApplyRequest request) {
-        return new ProjectApply(context(caller, request.bundle().herd()), request).apply();
+        return new ProjectApply(context(caller, request.bundle().herd()), planning, request)
+                .apply();
     }
 
     @Override
@@ -45,6 +49,7 @@ public final class DefaultProjectService implements ProjectService {
         String project = request.project().isEmpty() ? request.herd() : request.project();
         return new ProjectRollback(
                         context(caller, request.herd()),
+                        planning,
                         request.herd(),
                         project,
                         request.accepted())

@@ -2,13 +2,17 @@ package io.runink.operations;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
+import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.node.NodeLink;
 import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
+import io.runink.api.workflow.Workflows;
 import io.runink.operations.refresh.Refresh;
 import io.runink.operations.refresh.RefreshScope;
 import io.runink.operations.refresh.Rerun;
+import io.runink.operations.refresh.RerunStarter;
 import io.runink.operations.refresh.StateMonitor;
 import io.runink.operations.state.Job;
 import io.runink.operations.state.JobState;
@@ -18,9 +22,11 @@ import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.ServiceError;
+import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.RefreshError;
 import io.runink.service.refresh.RefreshService;
+import io.runink.service.registry.DagRegistry;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
@@ -29,6 +35,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -42,6 +49,8 @@ public final class DefaultRefreshService implements RefreshService {
     private static final Logger LOG = LoggerFactory.getLogger(DefaultRefreshService.class);
 
     private final Services services;
+    private final Supplier<Workflows> workflows;
+    private final Supplier<DagRegistry> registry;
     private final StateReader reader;
     private final ExecutorService background =
             Executors.newThreadPerTaskExecutor(
@@ -50,9 +59,17 @@ public final class DefaultRefreshService implements RefreshService {
     @Activate
     public DefaultRefreshService(@Reference Services services) {
         this.services = services;
-        this.reader = new StateReader(services);
+        this.workflows = services.lazy(Workflows.class);
+        this.registry = services.lazy(DagRegistry.class);
+        this.reader =
+                new StateReader(
+                        services,
+                        services.lazy(Triggers.class),
+                        services.lazy(QuarantineService.class));
         if (services.kernel().server()) {
-            background.execute(new StateMonitor(services, reader));
+            background.execute(
+                    new StateMonitor(
+                            services.lazy(Barn.class), services.lazy(NodeLink.class), reader));
         }
     }
 
@@ -90,7 +107,7 @@ public final class DefaultRefreshService implements RefreshService {
 
     @Override
     public RefreshResult plan(Caller caller, RefreshRequest request) {
-        return new Refresh(new ServiceContext(services, caller), reader, request).plan();
+        return newRefresh(new ServiceContext(services, caller), request).plan();
     }
 
     @Override
@@ -126,9 +143,14 @@ public final class DefaultRefreshService implements RefreshService {
         }
     }
 
+    private Refresh newRefresh(ServiceContext context, RefreshRequest request) {
+        RerunStarter starter = new RerunStarter(context, workflows, registry);
+        return new Refresh(context, starter, reader, request);
+    }
+
     private Refresh authorized(Caller caller, RefreshRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
-        Refresh refresh = new Refresh(context, reader, request);
+        Refresh refresh = newRefresh(context, request);
         if (request.herd().isEmpty()) {
             context.requireSomewhere(Action.RUN_START);
         } else {
@@ -154,8 +176,9 @@ public final class DefaultRefreshService implements RefreshService {
 
     private List<String> changedScenarios(
             Caller caller, Workflow workflow, StateSnapshot snapshot) {
+        ServiceContext context = new ServiceContext(services, caller);
         List<Job> members =
-                snapshot.visible(new ServiceContext(services, caller), workflow.herd()).stream()
+                snapshot.visible(context, workflow.herd()).stream()
                         .filter(job ->
                                 job.workflow()
                                         .filter(it -> it.id().equals(workflow.id()))
@@ -176,7 +199,7 @@ public final class DefaultRefreshService implements RefreshService {
             if (state.cause() != JobState.Cause.REPAIR_BEHIND_BOOKMARK
                     && !job.complete()
                     && !snapshot.graph().workflowReplaced(job)
-                    && services.need(Barn.class).upgraded()
+                    && context.platformBarn().upgraded()
                     && rerun.runs().stream()
                             .allMatch(it ->
                                     anyway.contains(it) || rerun.caution(it, snapshot).isEmpty())) {

@@ -1,16 +1,20 @@
 package io.runink.operations;
 
 import io.runink.api.parameter.Parameters;
+import io.runink.api.plugin.PluginAdmin;
+import io.runink.api.workflow.Workflows;
 import io.runink.operations.run.Launch;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.launch.RunLauncher;
 import io.runink.service.launch.RunPreview;
+import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.PipelineSource;
 import io.runink.service.run.RunResult;
 import io.runink.service.run.SubmittedRun;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -20,16 +24,21 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultRunLauncher implements RunLauncher {
 
     private final Services services;
+    private final Supplier<DagRegistry> registry;
+    private final Supplier<Workflows> workflows;
+    private final Supplier<PluginAdmin> pluginAdmin;
 
     @Activate
     public DefaultRunLauncher(@Reference Services services) {
         this.services = services;
+        this.registry = services.lazy(DagRegistry.class);
+        this.workflows = services.lazy(Workflows.class);
+        this.pluginAdmin = services.lazy(PluginAdmin.class);
     }
 
     @Override
     public LaunchResult run(Caller caller, ObservedLaunch launch) {
-        return new Launch(new ServiceContext(services, caller), launch.request())
-                .run(launch.observer());
+        return launch(caller, launch.request()).run(launch.observer());
     }
 
     @Override
@@ -41,7 +50,7 @@ public final class DefaultRunLauncher implements RunLauncher {
 
     @Override
     public SubmittedRun submit(Caller caller, LaunchRequest request) {
-        return new Launch(new ServiceContext(services, caller), request).submit();
+        return launch(caller, request).submit();
     }
 
     @Override
@@ -60,14 +69,17 @@ public final class DefaultRunLauncher implements RunLauncher {
                     "no DAG is specified, expected its digest in 'dag'",
                     "use the 'dag' of a run or deployment, or the digest of an uploaded DAG");
         }
-        return new Launch(
-                new ServiceContext(
-                        services,
-                        request.herd().isEmpty() ? caller : caller.inHerd(request.herd())),
+        return launch(
+                request.herd().isEmpty() ? caller : caller.inHerd(request.herd()),
                 LaunchRequest.of(
                         PipelineSource.of(request.dag()),
                         request.partition(),
                         request.engine(),
                         Parameters.parse(request.set())));
+    }
+
+    private Launch launch(Caller caller, LaunchRequest request) {
+        ServiceContext context = new ServiceContext(services, caller);
+        return new Launch(context, registry.get(), workflows, pluginAdmin, request);
     }
 }

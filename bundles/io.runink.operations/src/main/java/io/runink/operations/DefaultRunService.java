@@ -2,6 +2,7 @@ package io.runink.operations;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.log.RunOutputs;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunRecord;
@@ -14,6 +15,7 @@ import io.runink.api.slice.SliceMonitor;
 import io.runink.api.task.TaskChange;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowError;
+import io.runink.api.workflow.Workflows;
 import io.runink.operations.run.ColumnOrigins;
 import io.runink.operations.run.OutputPages;
 import io.runink.operations.run.RunCompletion;
@@ -25,6 +27,7 @@ import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.WrittenRows;
+import io.runink.service.registry.DagRegistry;
 import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunResult;
 import io.runink.service.run.RunService;
@@ -39,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -48,10 +52,24 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultRunService implements RunService {
 
     private final Services services;
+    private final Supplier<Runs> platformRuns;
+    private final Supplier<RunOutputs> outputs;
+    private final Supplier<WrittenRows> writtenRows;
+    private final Supplier<DagRegistry> registry;
+    private final Supplier<Workflows> workflows;
+    private final Supplier<WorkflowService> workflowService;
+    private final Supplier<SliceMonitor> monitor;
 
     @Activate
     public DefaultRunService(@Reference Services services) {
         this.services = services;
+        this.platformRuns = services.lazy(Runs.class);
+        this.outputs = services.lazy(RunOutputs.class);
+        this.writtenRows = services.lazy(WrittenRows.class);
+        this.registry = services.lazy(DagRegistry.class);
+        this.workflows = services.lazy(Workflows.class);
+        this.workflowService = services.lazy(WorkflowService.class);
+        this.monitor = services.lazy(SliceMonitor.class);
     }
 
     @Override
@@ -70,7 +88,7 @@ public final class DefaultRunService implements RunService {
         }
         Optional<RunProgress> progress =
                 run.status() == RunStatus.RUNNING
-                        ? services.need(Runs.class).progress(run.run())
+                        ? platformRuns.get().progress(run.run())
                         : Optional.empty();
         return RunDetail.of(
                 run,
@@ -129,18 +147,19 @@ public final class DefaultRunService implements RunService {
 
     @Override
     public RunOutputPage output(Caller caller, RunOutputQuery query) {
-        return new OutputPages(context(caller), logged(caller, query.id())).page(query);
+        return new OutputPages(context(caller), outputs, logged(caller, query.id())).page(query);
     }
 
     @Override
     public RunOutputPage lastOutput(Caller caller, RunId run) {
-        return new OutputPages(context(caller), logged(caller, run.id())).last();
+        return new OutputPages(context(caller), outputs, logged(caller, run.id())).last();
     }
 
     @Override
     public WrittenRows.OutputPreview rows(Caller caller, RunRowsQuery query) {
         RunRecord run = stored(caller, query.id());
-        return services.need(WrittenRows.class)
+        return writtenRows
+                .get()
                 .read(
                         caller,
                         new WrittenRows.OutputQuery(
@@ -176,9 +195,10 @@ public final class DefaultRunService implements RunService {
     @Override
     public SubmittedRun submitRetry(Caller caller, RetryRequest request) {
         if (request.code() != RetryCode.LATEST
-                && new WorkflowCatalog(context(caller)).find(request.id()).isPresent()) {
+                && new WorkflowCatalog(context(caller), workflows).find(request.id()).isPresent()) {
             return SubmittedRun.ofWorkflow(
-                    services.need(WorkflowService.class)
+                    workflowService
+                            .get()
                             .submitRetry(caller, WorkflowService.WorkflowRetry.of(request.id()))
                             .id());
         }
@@ -187,13 +207,14 @@ public final class DefaultRunService implements RunService {
     }
 
     private RunRequest retryOf(Caller caller, RetryRequest request) {
-        Optional<Workflow> workflow = new WorkflowCatalog(context(caller)).find(request.id());
+        Optional<Workflow> workflow =
+                new WorkflowCatalog(context(caller), workflows).find(request.id());
         if (workflow.isPresent()) {
             throw WorkflowError.UNSUPPORTED.exception(
                     "a run of a workflow can be retried only with that workflow and its DAGs",
                     "run 'runi workflows retry " + workflow.get().id() + "', or start a new one");
         }
-        RunRetry retry = new RunRetry(context(caller), stored(caller, request.id()));
+        RunRetry retry = new RunRetry(context(caller), registry, stored(caller, request.id()));
         if (request.once()) {
             retry.rejectRepeated();
         }
@@ -203,7 +224,7 @@ public final class DefaultRunService implements RunService {
     @Override
     public SliceList slices(Caller caller) {
         context(caller).requireSomewhere(Action.RUN_READ);
-        return new SliceList(visibleSlices(caller), services.need(SliceMonitor.class).pool());
+        return new SliceList(visibleSlices(caller), monitor.get().pool());
     }
 
     @Override
@@ -223,7 +244,7 @@ public final class DefaultRunService implements RunService {
     }
 
     private List<LiveSlice> visibleSlices(Caller caller) {
-        return services.need(SliceMonitor.class).slices().stream()
+        return monitor.get().slices().stream()
                 .filter(it -> context(caller).may(Action.RUN_READ, it.herd()))
                 .toList();
     }

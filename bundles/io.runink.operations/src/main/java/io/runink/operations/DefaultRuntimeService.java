@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,10 +34,12 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultRuntimeService implements RuntimeService {
 
     private final Services services;
+    private final Supplier<Runtimes> runtimes;
 
     @Activate
     public DefaultRuntimeService(@Reference Services services) {
         this.services = services;
+        this.runtimes = services.lazy(Runtimes.class);
     }
 
     @Override
@@ -45,7 +48,7 @@ public final class DefaultRuntimeService implements RuntimeService {
         context.requireSomewhere(Action.HERD_READ);
         Collection<Herd> herds = context.barn().image().herds().values();
         boolean all = context.may(Action.HERD_READ, Policy.ALL);
-        List<Runtimes.Built> built = context.need(Runtimes.class).built();
+        List<Runtimes.Built> built = runtimes.get().built();
         List<RuntimeSummary> found = new ArrayList<>();
         for (String name : defined(caller)) {
             RuntimeSummary defined = defined(caller, name, granting(herds, name, ""));
@@ -115,7 +118,7 @@ public final class DefaultRuntimeService implements RuntimeService {
     public LockedRuntime lock(Caller caller, RuntimeRequest request) {
         RuntimeDefinition definition = definition(caller, request);
         try {
-            RuntimeLock lock = services.need(Runtimes.class).lock(definition, request.output());
+            RuntimeLock lock = runtimes.get().lock(definition, request.output());
             String file = RuntimeLock.file(lock.name());
             boolean changed = !files(caller).apply(file).equals(Optional.of(lock.text()));
             AtomicFile.write(caller.workspace().root().resolve(file), file, lock.text());
@@ -138,16 +141,15 @@ public final class DefaultRuntimeService implements RuntimeService {
         if (herds.isEmpty()) {
             throw new RuninkException(RuntimeError.notGranted(lock.name(), caller.herd()));
         }
-        Runtimes runtimes = services.need(Runtimes.class);
-        List<Runtimes.Built> before = runtimes.built();
+        List<Runtimes.Built> before = runtimes.get().built();
         try {
             for (Herd herd : herds) {
-                runtimes.build(lock, herd, request.output());
+                runtimes.get().build(lock, herd, request.output());
             }
         } catch (InterruptedException e) {
             throw interrupted(request);
         }
-        return locked(lock, copies(runtimes.built(), lock) > copies(before, lock));
+        return locked(lock, copies(runtimes.get().built(), lock) > copies(before, lock));
     }
 
     private static long copies(List<Runtimes.Built> built, RuntimeLock lock) {

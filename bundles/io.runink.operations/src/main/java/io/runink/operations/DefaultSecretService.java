@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -25,10 +26,14 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultSecretService implements SecretService {
 
     private final Services services;
+    private final Supplier<SecretStore> store;
+    private final Supplier<Forwarder> forwarder;
 
     @Activate
     public DefaultSecretService(@Reference Services services) {
         this.services = services;
+        this.store = services.lazy(SecretStore.class);
+        this.forwarder = services.lazy(Forwarder.class);
     }
 
     @Override
@@ -37,7 +42,7 @@ public final class DefaultSecretService implements SecretService {
         return new SecretSummary(
                 herd,
                 request.name(),
-                store().put(caller.who(), herd, request.name(), request.value()));
+                store.get().put(caller.who(), herd, request.name(), request.value()));
     }
 
     @Override
@@ -61,7 +66,7 @@ public final class DefaultSecretService implements SecretService {
     @Override
     public RotatedSecrets rotate(Caller caller, RotateSecrets request) {
         String herd = herd(caller, request.herd());
-        return new RotatedSecrets(herd, store().rotate(caller.who(), herd));
+        return new RotatedSecrets(herd, store.get().rotate(caller.who(), herd));
     }
 
     @Override
@@ -73,9 +78,8 @@ public final class DefaultSecretService implements SecretService {
 
     @Override
     public DetokenizedValues detokenize(Caller caller, Detokenize request) {
-        Forwarder forwarder = services.need(Forwarder.class);
-        if (forwarder.required()) {
-            return forwarder.forward(ForwardedCall.DETOKENIZE, caller, request);
+        if (forwarder.get().required()) {
+            return forwarder.get().forward(ForwardedCall.DETOKENIZE, caller, request);
         }
 
         String herd = herd(caller, request.herd());
@@ -96,7 +100,7 @@ public final class DefaultSecretService implements SecretService {
     }
 
     private Tokens tokens(Caller caller, String herd, String name) {
-        byte[] key = store().openFor(caller.who(), herd, name);
+        byte[] key = store.get().openFor(caller.who(), herd, name);
         try {
             return new Tokens(key);
         } catch (IllegalArgumentException e) {
@@ -121,9 +125,5 @@ public final class DefaultSecretService implements SecretService {
 
     private Barn barn(Caller caller) {
         return new ServiceContext(services, caller).barn();
-    }
-
-    private SecretStore store() {
-        return services.need(SecretStore.class);
     }
 }

@@ -2,6 +2,7 @@ package io.runink.operations;
 
 import io.runink.api.node.SettingsReplica;
 import io.runink.operations.settings.ClusterSettings;
+import io.runink.operations.settings.SettingsStores;
 import io.runink.servicekit.Services;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
@@ -16,7 +17,7 @@ public final class DefaultSettingsReplica implements SettingsReplica {
 
     @Activate
     public DefaultSettingsReplica(@Reference Services services) {
-        this.settings = new ClusterSettings(services);
+        this.settings = new ClusterSettings(new SettingsStores(services));
     }
 
     @Override

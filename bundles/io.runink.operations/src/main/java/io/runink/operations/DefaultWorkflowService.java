@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -30,10 +31,16 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = {WorkflowService.class, WorkflowAdmission.class})
 public final class DefaultWorkflowService implements WorkflowService, WorkflowAdmission {
     private final Services services;
+    private final Supplier<Workflows> workflows;
+    private final Supplier<RefreshService> refresh;
+    private final Supplier<DagRegistry> registry;
 
     @Activate
     public DefaultWorkflowService(@Reference Services services) {
         this.services = services;
+        this.workflows = services.lazy(Workflows.class);
+        this.refresh = services.lazy(RefreshService.class);
+        this.registry = services.lazy(DagRegistry.class);
     }
 
     @Override
@@ -90,8 +97,7 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
                 id -> {
                     List<String> from = new ArrayList<>(retry.from());
                     from.addAll(
-                            services.need(RefreshService.class)
-                                    .changedScenarios(caller, catalog(caller).require(id)));
+                            refresh.get().changedScenarios(caller, catalog(caller).require(id)));
                     return new WorkflowChange.Retry(id, from);
                 });
     }
@@ -99,7 +105,7 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
     private WorkflowId change(
             Caller caller, WorkflowId workflow, Function<String, WorkflowChange> change) {
         // This service appears only after the agent has ended the runs that a crash left open.
-        Workflows _ = services.need(Workflows.class);
+        Workflows _ = workflows.get();
         WorkflowCatalog catalog = catalog(caller);
         String id = catalog.require(workflow.id()).id();
         catalog.context().barn().submit(new BarnCommand.ChangeWorkflow(change.apply(id)));
@@ -112,11 +118,10 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
                 Caller.remote(Principal.OWNER, services.kernel())
                         .inHerd(request.archive().dag().herd())
                         .at(request.workspace());
-        services.need(DagRegistry.class)
-                .admitUnattended(platform, DagRegistry.AdmissionRequest.of(request, ""));
+        registry.get().admitUnattended(platform, DagRegistry.AdmissionRequest.of(request, ""));
     }
 
     private WorkflowCatalog catalog(Caller caller) {
-        return new WorkflowCatalog(new ServiceContext(services, caller));
+        return new WorkflowCatalog(new ServiceContext(services, caller), workflows);
     }
 }

@@ -29,6 +29,7 @@ import io.runink.service.deploy.ProjectService.RollbackRequest;
 import io.runink.service.plan.PlanFinding;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectBundle.Member;
+import io.runink.service.registry.DagRegistry;
 import io.runink.service.run.RunService;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.testing.ServiceBench;
@@ -235,7 +236,11 @@ final class ProjectServiceTest {
 
         RunRecord failed = Objects.requireNonNull(bench.barn.image().runs().get("r1"));
         RunRequest retry =
-                new RunRetry(bench.context(), failed).request(RunService.RetryCode.LATEST);
+                new RunRetry(
+                                bench.context(),
+                                bench.services.provider().lazy(DagRegistry.class),
+                                failed)
+                        .request(RunService.RetryCode.LATEST);
 
         assertThat(retry.archive().jar())
                 .isEqualTo(new DagStore(bench.home).jar(member("orders", 2).dag()));

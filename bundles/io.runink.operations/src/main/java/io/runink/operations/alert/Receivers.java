@@ -19,10 +19,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds, validates and stores the receivers of alerts. */
-public record Receivers(ServiceContext context) {
+public record Receivers(ServiceContext context, Supplier<Notifier> notifier) {
 
     /** Channels in which no setting other than {@code ca} is a path. */
     private static final List<String> REMOTE_CHANNELS =
@@ -72,7 +73,7 @@ public record Receivers(ServiceContext context) {
                 new Receiver(name, request.channel(), settings, request.herds(), request.kinds());
         // This comes first, because the check reveals whether a secret exists.
         requireSecrets(receiver);
-        context.need(Notifier.class).check(receiver);
+        notifier.get().check(receiver);
         context.barn().submit(new BarnCommand.PutReceiver(receiver));
         warnOfUnknownHerds(request.herds());
         return receiver;
@@ -80,7 +81,7 @@ public record Receivers(ServiceContext context) {
 
     private void requireSecrets(Receiver receiver) {
         AccessControl access = new AccessControl(context.services());
-        context.need(Notifier.class).channels().stream()
+        notifier.get().channels().stream()
                 .filter(it -> it.name().equals(receiver.channel()))
                 .flatMap(it -> it.settings().stream())
                 .filter(ChannelDescriptor.Setting::secret)

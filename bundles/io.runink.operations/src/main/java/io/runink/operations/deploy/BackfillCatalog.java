@@ -22,10 +22,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and describes the backfills that the caller may see. */
-public record BackfillCatalog(ServiceContext context) {
+public record BackfillCatalog(ServiceContext context, Supplier<Triggers> triggers) {
 
     /** Returns all backfills, newest first. */
     public List<Backfill> all() {
@@ -64,7 +65,7 @@ public record BackfillCatalog(ServiceContext context) {
         BarnImage image = context.barn().image();
         Automation automation = image.automation();
         Deployed deployed = automation.deployments().get(backfill.key());
-        Partitions partitions = context.need(Triggers.class).partitions();
+        Partitions partitions = triggers.get().partitions();
         List<String> open = automation.open(backfill).stream().map(QueuedRun::run).toList();
         String obstacle =
                 partitions.next(backfill, deployed, image.unfinished(backfill)).obstacle();

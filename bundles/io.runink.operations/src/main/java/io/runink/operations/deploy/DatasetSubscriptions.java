@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -26,10 +27,12 @@ import java.util.stream.Collectors;
 final class DatasetSubscriptions {
 
     private final ServiceContext context;
+    private final Supplier<LineageQueries> lineage;
     private final DatasetUris uris;
 
-    DatasetSubscriptions(ServiceContext context) {
+    DatasetSubscriptions(ServiceContext context, Supplier<LineageQueries> lineage) {
         this.context = context;
+        this.lineage = lineage;
         this.uris = new DatasetUris(context);
     }
 
@@ -79,7 +82,7 @@ final class DatasetSubscriptions {
     /** Returns the outputs of past runs, recorded pipelines and deployments of all herds. */
     private Set<Output> outputs(ServiceContext owner, BarnImage image) {
         Set<Output> outputs = new HashSet<>();
-        context.need(LineageQueries.class)
+        lineage.get()
                 .all(owner.caller())
                 .flows()
                 .forEach(it -> outputs.add(new Output(it.herd(), it.to())));

@@ -7,7 +7,6 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Deployments;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
-import io.runink.api.deploy.Triggers;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.lineage.PipelineEvents;
@@ -18,6 +17,7 @@ import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.deploy.DeployRequest;
 import io.runink.service.deploy.DeploymentService.DeployResult;
+import io.runink.service.lineage.LineageQueries;
 import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.DagRegistry.AdmissionRequest;
@@ -31,6 +31,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,13 @@ import org.jspecify.annotations.Nullable;
  * @param file the file to compile; null if the request specifies a DAG
  */
 public record Deployer(
-        ServiceContext context, DeployRequest request, @Nullable CompilationRequest file) {
+        ServiceContext context,
+        Scheduling scheduling,
+        Supplier<DagRegistry> registry,
+        Supplier<LineageQueries> lineage,
+        Supplier<PipelineEvents> events,
+        DeployRequest request,
+        @Nullable CompilationRequest file) {
 
     /** Creates the deployment, or replaces the one of that name in the herd of the DAG. */
     public DeployResult deploy() {
@@ -55,7 +62,7 @@ public record Deployer(
         }
         Trigger trigger = trigger();
         List<DagArchive> resolved =
-                registry().resolve(context.caller(), source).pipelines().stream()
+                registry.get().resolve(context.caller(), source).pipelines().stream()
                         .map(ExecutablePipeline::archive)
                         .toList();
         Dag dag = resolved.getFirst().dag();
@@ -69,10 +76,10 @@ public record Deployer(
         List<DagArchive> archives = scenarios(resolved, before);
         List<RunRequest> runs =
                 archives.stream().map(it -> runRequest(it, archives, kept)).toList();
-        runs.forEach(it -> registry().admit(context.caller(), AdmissionRequest.of(it, name)));
-        new DatasetSubscriptions(context).require(subscribed(trigger, dag, kept));
+        runs.forEach(it -> registry.get().admit(context.caller(), AdmissionRequest.of(it, name)));
+        new DatasetSubscriptions(context, lineage).require(subscribed(trigger, dag, kept));
         Settings settings = DeploymentSettings.settings(request.rules(), trigger);
-        Deployments deployments = context.need(Deployments.class);
+        Deployments deployments = scheduling.deployments().get();
         Deployed deployed =
                 deployments.deploy(
                         context.who(),
@@ -86,14 +93,13 @@ public record Deployer(
         for (RunRequest run : runs) {
             // Data catalogs have no entry yet for a DAG that was compiled elsewhere.
             Dag located = run.archive().dag().at(run.inputs()).at(run.outputs());
-            context.need(PipelineEvents.class)
-                    .recorded(now.herd(), located, new DatasetUris(context).of(located));
+            events.get().recorded(now.herd(), located, new DatasetUris(context).of(located));
             context.caller()
                     .listener()
                     .warn(DuplicateAppendCheck.warnings(now, run.archive().dag(), herd));
         }
         return new DeployResult(
-                new DeploymentCatalog(context).describe(deployed),
+                new DeploymentCatalog(context, scheduling).describe(deployed),
                 Settings.proposedBy(dag).trigger(),
                 before == null ? List.of() : Overrides.removed(before.deployment(), now),
                 deployments.nodes(deployed));
@@ -133,10 +139,6 @@ public record Deployer(
                 .toList();
     }
 
-    private DagRegistry registry() {
-        return context.need(DagRegistry.class);
-    }
-
     private PipelineSource source() {
         if (file != null) {
             return PipelineSource.of(file);
@@ -155,7 +157,7 @@ public record Deployer(
             DagArchive archive, List<DagArchive> all, @Nullable Deployment kept) {
         DatasetOverrides overrides =
                 new DatasetOverrides(archive.dag(), request.inputs(), request.outputs());
-        ResolvedDatasets datasets = registry().datasets(context.caller(), overrides);
+        ResolvedDatasets datasets = registry.get().datasets(context.caller(), overrides);
         IsolationLevel level = request.isolation();
         if (!context.workspace().local()) {
             Overrides.requireExternal(context, datasets, archive.dag().herd());
@@ -197,7 +199,7 @@ public record Deployer(
         if (!trigger.arrivals().isEmpty()) {
             context.workspace().requireLocal("a file trigger");
         }
-        return context.value(context.need(Triggers.class).check(trigger));
+        return context.value(scheduling.triggers().get().check(trigger));
     }
 
     /** Returns the datasets that the request subscribes to, itself or through the scenario. */

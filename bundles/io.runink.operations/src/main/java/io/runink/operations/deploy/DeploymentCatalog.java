@@ -4,14 +4,12 @@ import io.runink.api.barn.Automation;
 import io.runink.api.barn.Barn;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Deployments;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Project;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Trigger;
-import io.runink.api.deploy.Triggers;
 import io.runink.api.error.EditDistance;
 import io.runink.api.node.NodeState;
 import io.runink.api.run.QueuedRun;
@@ -41,12 +39,14 @@ public final class DeploymentCatalog {
     private static final int NEXT = 3;
 
     private final ServiceContext context;
+    private final Scheduling scheduling;
 
     /** Read once for all deployments, and only if one is partitioned. */
     private @Nullable PartitionRuns partitionRuns;
 
-    public DeploymentCatalog(ServiceContext context) {
+    public DeploymentCatalog(ServiceContext context, Scheduling scheduling) {
         this.context = context;
+        this.scheduling = scheduling;
     }
 
     /** Returns the states of a deployment's partitions. */
@@ -57,13 +57,17 @@ public final class DeploymentCatalog {
                     "deploy it again with --partition set to hour, day or month");
         }
         if (partitionRuns == null) {
-            partitionRuns = PartitionRuns.read(context);
+            partitionRuns = PartitionRuns.read(context, scheduling.history());
         }
         return new PartitionStates(
-                deployed, partitionRuns, context.need(Triggers.class).partitions());
+                deployed, partitionRuns, scheduling.triggers().get().partitions());
     }
 
     public Collection<Deployed> all() {
+        return all(context);
+    }
+
+    private static Collection<Deployed> all(ServiceContext context) {
         return context.barn().image().automation().deployments().values();
     }
 
@@ -79,8 +83,8 @@ public final class DeploymentCatalog {
      * @param herd empty for any
      * @throws io.runink.api.error.RuninkException if there is none, or more than one
      */
-    public Deployed find(String herd, String name) {
-        Collection<Deployed> all = all();
+    public static Deployed find(ServiceContext context, String herd, String name) {
+        Collection<Deployed> all = all(context);
         List<Deployed> found =
                 all.stream()
                         .filter(it -> it.deployment().name().equals(name))
@@ -176,7 +180,7 @@ public final class DeploymentCatalog {
         if (nodes.isEmpty() || (!lost && nodes.containsKey(deployment.node()))) {
             return null;
         }
-        return context.need(Deployments.class).obstacle(deployment).orElse(null);
+        return scheduling.deployments().get().obstacle(deployment).orElse(null);
     }
 
     private static FileTrigger files(Trigger.Arrival arrival, News news) {
@@ -213,8 +217,9 @@ public final class DeploymentCatalog {
         Instant now = Instant.now();
         Instant until = deployed.moments().until();
         Deployment deployment = deployed.deployment();
-        return context
-                .need(Triggers.class)
+        return scheduling
+                .triggers()
+                .get()
                 .next(
                         deployment.key(),
                         deployment.trigger(),

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,8 @@ public record NewBackfill(Backfill backfill, Deployed deployed, int size) {
     private static final long PARTITIONS_MAX = 100_000;
 
     /** Validates a request and resolves its range. */
-    public static NewBackfill of(ServiceContext context, BackfillRequest request) {
+    public static NewBackfill of(
+            ServiceContext context, Supplier<Triggers> triggers, BackfillRequest request) {
         if (request.deployment().isEmpty()) {
             throw ServiceError.WRONG_USAGE.exception(
                     "no deployment is specified",
@@ -50,15 +52,13 @@ public record NewBackfill(Backfill backfill, Deployed deployed, int size) {
                             .formatted(together, Backfill.TOGETHER_MAX),
                     "use a smaller number; runs beyond a node's capacity only wait");
         }
-        Deployed deployed =
-                new DeploymentCatalog(context).find(request.herd(), request.deployment());
+        Deployed deployed = DeploymentCatalog.find(context, request.herd(), request.deployment());
         if (!deployed.deployment().workflow().isEmpty() && !context.platformBarn().upgraded()) {
             throw new RuninkException(
                     WorkflowError.noBackfill(request.deployment(), deployed.deployment().herd()));
         }
         Instant now = Instant.now();
-        List<PartitionKey> due =
-                due(request, deployed, context.need(Triggers.class).partitions(), now);
+        List<PartitionKey> due = due(request, deployed, triggers.get().partitions(), now);
         Backfill backfill =
                 new Backfill(
                         RunIds.next(now, new SecureRandom()),

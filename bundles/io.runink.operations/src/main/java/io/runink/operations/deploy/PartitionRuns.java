@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 
 /**
  * The records from which the states of partitions are derived.
@@ -41,13 +42,13 @@ record PartitionRuns(
                     PartitionRuns::failure,
                     BinaryOperator.minBy(RunCatalog.NEWEST_FIRST));
 
-    static PartitionRuns read(ServiceContext context) {
+    static PartitionRuns read(ServiceContext context, Supplier<RunCatalog> history) {
         BarnImage image = context.barn().image();
         Map<String, List<RunRecord>> recent = byDeployment(image.runs().values());
         try {
             boolean current = context.files().isCurrent(FileKind.HISTORY);
             RunCatalog.Summary<String, RunRecord> failures =
-                    context.need(RunCatalog.class).summarize(FAILURES, List.of());
+                    history.get().summarize(FAILURES, List.of());
             if (!failures.damage().isEmpty()) {
                 context.caller().listener().warn(failures.damage());
             }

@@ -6,14 +6,12 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Deployments;
 import io.runink.api.deploy.Project;
 import io.runink.api.run.RunRequest;
 import io.runink.service.Revision;
 import io.runink.service.deploy.ApplyError;
 import io.runink.service.deploy.ProjectService.ApplyRequest;
 import io.runink.service.deploy.ProjectService.ApplyResult;
-import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.plan.ProjectBundle.Member;
 import io.runink.service.plan.ProjectPlan;
@@ -33,7 +31,7 @@ import java.util.stream.Collectors;
  * Applies a compiled project. DAGs, contracts and scripts are stored first; no deployment refers to
  * them until the last step, so an interruption changes no deployment.
  */
-public record ProjectApply(ServiceContext context, ApplyRequest request) {
+public record ProjectApply(ServiceContext context, Planning planning, ApplyRequest request) {
 
     public ApplyResult apply() {
         ProjectBundle bundle = request.bundle();
@@ -43,7 +41,7 @@ public record ProjectApply(ServiceContext context, ApplyRequest request) {
             return ProjectChange.repeated(context, known);
         }
         ProjectPlan plan =
-                context.need(PlanService.class).evaluate(context.caller(), bundle, request.prune());
+                planning.plans().get().evaluate(context.caller(), bundle, request.prune());
         BarnImage image = current(plan);
         plan.requireClean();
         if (!image.herds().containsKey(bundle.herd())) {
@@ -52,11 +50,11 @@ public record ProjectApply(ServiceContext context, ApplyRequest request) {
             image = context.platformBarn().image();
         }
         ProjectChange change =
-                new ProjectChange(context, image, bundle.herd(image), bundle.project());
+                new ProjectChange(context, planning, image, bundle.herd(image), bundle.project());
         change.requireRights();
         context.caller()
                 .listener()
-                .warn(context.need(PlanService.class).record(context.caller(), bundle).warnings());
+                .warn(planning.plans().get().record(context.caller(), bundle).warnings());
         return change.submit(content(change, id(plan.revision())));
     }
 
@@ -107,8 +105,9 @@ public record ProjectApply(ServiceContext context, ApplyRequest request) {
                         .map(Deployment::name)
                         .collect(Collectors.toSet());
         List<Deployment> deployments =
-                context
-                        .need(Deployments.class)
+                planning
+                        .deployments()
+                        .get()
                         .previewAll(
                                 context.who(), change.herd(), bundle.project(), requests, removed)
                         .values()

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param image the state on which the change is based, unfiltered
  * @param herd the herd as it will be
  */
-record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String project) {
+record ProjectChange(
+        ServiceContext context, Planning planning, BarnImage image, Herd herd, String project) {
 
     /** The content of a {@link ProjectUpdate} that differs between an apply and a rollback. */
     record Content(
@@ -89,7 +90,7 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
     /** Makes the remaining checks, and submits the only command that changes deployments. */
     ApplyResult submit(Content content) {
         List<Deployment> all = new ArrayList<>(content.deployments());
-        new DatasetSubscriptions(context)
+        new DatasetSubscriptions(context, planning.lineage())
                 .require(
                         all.stream()
                                 .filter(it -> !it.equals(stored(it.name())))
@@ -127,7 +128,7 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
         }
         Set<String> replaced = new HashSet<>(content.removed());
         content.deployments().forEach(it -> replaced.add(it.name()));
-        Deployments deployments = context.need(Deployments.class);
+        Deployments deployments = planning.deployments().get();
         List<Deployment> redirected = new ArrayList<>();
         for (Deployment other : image.automation().deployments(herd.name())) {
             if (!replaced.contains(other.name()) && runsNow(other, replaced)) {
@@ -136,7 +137,8 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
                         .forEach(redirected::add);
             }
         }
-        context.need(PlanService.class)
+        planning.plans()
+                .get()
                 .admitEnvironment(
                         context.caller(), new PlanService.NextEnvironment(herd, replaced));
         return redirected;
@@ -144,7 +146,8 @@ record ProjectChange(ServiceContext context, BarnImage image, Herd herd, String 
 
     private boolean runsNow(Deployment deployment, Set<String> replaced) {
         try {
-            context.need(Deployments.class)
+            planning.deployments()
+                    .get()
                     .verify(context.who(), storedHerd(), List.of(deployment), replaced);
             return true;
         } catch (RuninkException e) {

@@ -4,7 +4,6 @@ import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Deployments;
 import io.runink.api.deploy.Project;
 import io.runink.api.herd.Herd;
 import io.runink.service.Caller;
@@ -25,7 +24,11 @@ import java.util.stream.Collectors;
 
 /** Restores the deployments and environment that a project had before its last apply. */
 public record ProjectRollback(
-        ServiceContext context, String herd, String project, List<String> accepted) {
+        ServiceContext context,
+        Planning planning,
+        String herd,
+        String project,
+        List<String> accepted) {
 
     public ApplyResult apply() {
         BarnImage image = context.platformBarn().image();
@@ -54,6 +57,7 @@ public record ProjectRollback(
         ProjectChange change =
                 new ProjectChange(
                         context,
+                        planning,
                         image,
                         earlier == null ? stored : stored.in(earlier.environment()),
                         project);
@@ -62,7 +66,8 @@ public record ProjectRollback(
                 change.owned().map(Deployment::name).collect(Collectors.toCollection(HashSet::new));
         previous.deployments().forEach(it -> removed.remove(it.name()));
         List<Deployment> deployments =
-                context.need(Deployments.class)
+                planning.deployments()
+                        .get()
                         .verify(context.who(), change.herd(), previous.deployments(), removed);
         deployments.stream()
                 .flatMap(it -> it.members().stream())
@@ -86,7 +91,6 @@ public record ProjectRollback(
         DagRegistry.AdmissionRequest request = DagRegistry.AdmissionRequest.of(archive, deployment);
         PlanService.Readmission readmission =
                 new PlanService.Readmission(restored, request, accepted);
-        caller.listener()
-                .warn(context.need(PlanService.class).readmit(caller, readmission).warnings());
+        caller.listener().warn(planning.plans().get().readmit(caller, readmission).warnings());
     }
 }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,14 @@ public final class EngineAdvisor {
     private static final Set<String> OUTGROWN = Set.of("RNK-SLICE-020", "RNK-AGENT-014");
 
     private final ServiceContext context;
+    private final Supplier<Planner> planner;
     private final Dag dag;
     private final String digest;
 
-    public EngineAdvisor(ServiceContext context, Dag dag, String digest) {
+    public EngineAdvisor(
+            ServiceContext context, Supplier<Planner> planner, Dag dag, String digest) {
         this.context = context;
+        this.planner = planner;
         // Other pipelines do not wait for the Barn.
         Herd herd = dag.format() < Dag.BOUND ? null : herd(context, dag);
         this.dag = herd == null ? dag : Bindings.connect(dag, herd.connections());
@@ -185,8 +189,7 @@ public final class EngineAdvisor {
 
     private Optional<Plan> plan(Herd herd, @Nullable Engine engine, Sizing sizing) {
         List<Plugin> installed = context.plugins().installed();
-        Planner planner = context.need(Planner.class);
-        return planner.plan(dag, digest, herd, herd.isolation(), installed, engine, sizing)
+        return planner.get().plan(dag, digest, herd, herd.isolation(), installed, engine, sizing)
                         instanceof Outcome.Done<Plan> done
                 ? Optional.of(done.value())
                 : Optional.empty();

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ final class Execution {
     private static final Logger LOG = LoggerFactory.getLogger(Execution.class);
 
     private final Services services;
+    private final Supplier<ClusterAdmin> admin;
     private final List<Problem> warnings = new CopyOnWriteArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private @Nullable Thread thread;
@@ -39,8 +41,9 @@ final class Execution {
     private volatile @Nullable FileChannel file;
     private volatile boolean closed;
 
-    Execution(Services services) {
+    Execution(Services services, Supplier<ClusterAdmin> admin) {
         this.services = services;
+        this.admin = admin;
     }
 
     synchronized void start(Message.Call call) {
@@ -102,7 +105,7 @@ final class Execution {
                             "",
                             caller.listener());
             var backup =
-                    services.need(ClusterAdmin.class)
+                    admin.get()
                             .backup(
                                     local,
                                     new ClusterAdmin.BackupFile(

@@ -5,6 +5,7 @@ import io.runink.api.barn.Facts;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.secret.Sealer;
 import io.runink.json.Json;
+import io.runink.service.cluster.ClusterAdmin;
 import io.runink.servicekit.Services;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -37,11 +39,17 @@ public final class ForwardResponder implements NodeResponder {
     private record Open(Execution execution, AtomicBoolean heard) {}
 
     private final Services services;
+    private final Supplier<Sealer> sealer;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<ClusterAdmin> admin;
     private final Map<Key, Open> calls = new ConcurrentHashMap<>();
 
     @Activate
     public ForwardResponder(@Reference Services services) {
         this.services = services;
+        this.sealer = services.lazy(Sealer.class);
+        this.platformBarn = services.lazy(Barn.class);
+        this.admin = services.lazy(ClusterAdmin.class);
     }
 
     @Override
@@ -76,15 +84,15 @@ public final class ForwardResponder implements NodeResponder {
 
     private String open(String worker) throws IOException {
         // Without a server, this process may exit in the middle of the call.
-        if (!services.kernel().server() || !services.need(Sealer.class).ready()) {
+        if (!services.kernel().server() || !sealer.get().ready()) {
             throw new IOException("it has no master key or no server");
         }
         // The read is linearizable, in case this node has not yet applied the restriction.
-        if (Facts.restricts(worker, services.need(Barn.class).image())) {
+        if (Facts.restricts(worker, platformBarn.get().image())) {
             throw new IOException("worker '" + worker + "' is restricted");
         }
         Key key = new Key(worker, UUID.randomUUID().toString());
-        calls.put(key, new Open(new Execution(services), new AtomicBoolean(true)));
+        calls.put(key, new Open(new Execution(services, admin), new AtomicBoolean(true)));
         expire(key);
         return key.id();
     }

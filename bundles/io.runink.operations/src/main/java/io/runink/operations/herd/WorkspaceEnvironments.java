@@ -25,10 +25,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the environments of a local caller's workspace, and stores them with their herds. */
-public record WorkspaceEnvironments(ServiceContext context) {
+public record WorkspaceEnvironments(
+        ServiceContext context,
+        Supplier<HerdReader> herdReader,
+        Supplier<EnvironmentReader> environmentReader,
+        Supplier<Launcher> launcher,
+        Supplier<PlanService> plans) {
 
     public WorkspaceEnvironments {
         context.workspace().requireLocal("an environment file");
@@ -61,8 +67,7 @@ public record WorkspaceEnvironments(ServiceContext context) {
                         .flatMap(it -> it.connectors().stream())
                         .toList();
         return context.value(
-                context.need(EnvironmentReader.class)
-                        .environment(name, text, connectors, this::content));
+                environmentReader.get().environment(name, text, connectors, this::content));
     }
 
     /** The content is sent to servers, so a link must not lead outside the workspace. */
@@ -82,8 +87,8 @@ public record WorkspaceEnvironments(ServiceContext context) {
     }
 
     /** Returns the isolation of a new herd, which never lets user code run inside the kernel. */
-    public static IsolationLevel isolation(ServiceContext context) {
-        IsolationLevel strongest = context.need(Launcher.class).strongest();
+    public static IsolationLevel isolation(Launcher launcher) {
+        IsolationLevel strongest = launcher.strongest();
         return strongest == IsolationLevel.NONE ? IsolationLevel.PROCESS : strongest;
     }
 
@@ -96,10 +101,9 @@ public record WorkspaceEnvironments(ServiceContext context) {
         String name = HerdFiles.path(file.herd());
         Path path = context.workspace().root().resolve(name);
         if (Files.notExists(path)) {
-            return Herd.named(file.herd()).accepting(isolation(context)).reusingSlices();
+            return Herd.named(file.herd()).accepting(isolation(launcher.get())).reusingSlices();
         }
-        Herd herd =
-                context.value(context.need(HerdReader.class).read(name, TextFile.read(path, name)));
+        Herd herd = context.value(herdReader.get().read(name, TextFile.read(path, name)));
         if (!herd.name().equals(file.herd())) {
             throw ConnectionError.HERD_CONFLICT.exception(
                     "'%s' defines herd '%s', but '%s' uses herd '%s'"
@@ -164,7 +168,7 @@ public record WorkspaceEnvironments(ServiceContext context) {
         Herd changed = herd.in(file.environment());
         if (deployed && !changed.parameters().equals(herd.parameters())) {
             context.require(Action.HERD_WRITE, herd.name());
-            context.need(PlanService.class)
+            plans.get()
                     .admitEnvironment(
                             context.caller(), new PlanService.NextEnvironment(changed, Set.of()));
         }

@@ -8,6 +8,7 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Fact;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
+import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.json.Json;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -62,7 +64,9 @@ public final class ClusterRequestKeys implements RequestKeys, NodeResponder {
 
     private static final byte[] FAILED = {0};
 
-    private final Services services;
+    private final Supplier<HomeReplica> replica;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<NodeLink> link;
     private final InstantSource clock;
 
     /** The outcomes of this node's requests, by the key and value of their facts. */
@@ -73,20 +77,30 @@ public final class ClusterRequestKeys implements RequestKeys, NodeResponder {
 
     @Activate
     public ClusterRequestKeys(@Reference Services services) {
-        this(services, InstantSource.system());
+        this(
+                services.lazy(HomeReplica.class),
+                services.lazy(Barn.class),
+                services.lazy(NodeLink.class),
+                InstantSource.system());
     }
 
-    ClusterRequestKeys(Services services, InstantSource clock) {
-        this.services = services;
+    ClusterRequestKeys(
+            Supplier<HomeReplica> replica,
+            Supplier<Barn> platformBarn,
+            Supplier<NodeLink> link,
+            InstantSource clock) {
+        this.replica = replica;
+        this.platformBarn = platformBarn;
+        this.link = link;
         this.clock = clock;
     }
 
     @Override
     public Optional<Earlier> reserve(Keyed request) {
-        if (!services.replica().active()) {
+        if (!replica.get().active()) {
             return Optional.empty();
         }
-        Barn barn = services.need(Barn.class);
+        Barn barn = platformBarn.get();
         String caller = Sha256.hex(request.who().toString()).substring(0, 16) + "/";
         String id = caller + Sha256.hex(request.key()).substring(0, 32);
         for (int attempt = 1; ; attempt++) {
@@ -125,9 +139,9 @@ public final class ClusterRequestKeys implements RequestKeys, NodeResponder {
     private byte[] ask(Fact fact, String node) {
         byte[] question = name(fact).getBytes(UTF_8);
         byte[] outcome =
-                node.equals(services.need(Barn.class).node())
+                node.equals(platformBarn.get().node())
                         ? answer(question)
-                        : services.need(NodeLink.class)
+                        : link.get()
                                 .ask(node, TOPIC, question)
                                 .orTimeout(RESPONSE_SECONDS, TimeUnit.SECONDS)
                                 .exceptionally(_ -> UNKNOWN)
@@ -187,7 +201,8 @@ public final class ClusterRequestKeys implements RequestKeys, NodeResponder {
         if (fact != null) {
             outcomes.put(name(fact), FAILED);
             try {
-                services.need(Barn.class)
+                platformBarn
+                        .get()
                         .submit(
                                 new BarnCommand.PutFacts(
                                         List.of(new Fact(fact.key(), fact.value(), null))));

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Checks the JDK, the home and the distribution of this node. */
@@ -45,9 +46,14 @@ public final class HomeChecks {
     private static final String NO_BARN = "the Barn cannot be read: ";
 
     private final ServiceContext context;
+    private final Supplier<SecretStore> secrets;
+    private final Supplier<Retention> retention;
 
-    public HomeChecks(ServiceContext context) {
+    public HomeChecks(
+            ServiceContext context, Supplier<SecretStore> secrets, Supplier<Retention> retention) {
         this.context = context;
+        this.secrets = secrets;
+        this.retention = retention;
     }
 
     public List<Capabilities.Fact> all() {
@@ -80,7 +86,7 @@ public final class HomeChecks {
             return Optional.empty();
         }
         try {
-            return context.need(SecretStore.class)
+            return secrets.get()
                     .masterKeys()
                     .map(it ->
                             new Capabilities.Fact(
@@ -147,7 +153,7 @@ public final class HomeChecks {
 
     /** Reports the data that grows with each run, and whether it has a limit. */
     private Capabilities.Fact retention() {
-        List<Retention.Kept> kept = context.need(Retention.class).kept();
+        List<Retention.Kept> kept = retention.get().kept();
         List<String> unbounded =
                 kept.stream().filter(Retention.Kept::unbounded).map(Retention.Kept::name).toList();
         String sizes =

@@ -6,6 +6,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.isolation.Capabilities.Fact;
 import io.runink.spi.isolation.Launcher;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Reports whether runs on this node reuse slices, and the first reason why they do not. */
 public final class SliceReuseCheck {
@@ -17,8 +18,12 @@ public final class SliceReuseCheck {
      *
      * @param earlier the other checks, which show whether the Barn can be read
      */
-    public static Fact of(ServiceContext context, List<Fact> earlier) {
-        Fact machine = context.need(Launcher.class).reuse();
+    public static Fact of(
+            ServiceContext context,
+            Launcher launcher,
+            Supplier<SliceMonitor> monitor,
+            List<Fact> earlier) {
+        Fact machine = launcher.reuse();
         if (!machine.good() || context.kernel().temporary() || !HomeChecks.barnReadable(earlier)) {
             return machine;
         }
@@ -44,7 +49,7 @@ public final class SliceReuseCheck {
                     "a node runs an older version or has not responded yet",
                     "upgrade and start all nodes");
         }
-        SliceMonitor.PoolFigures pool = context.need(SliceMonitor.class).pool();
+        SliceMonitor.PoolFigures pool = monitor.get().pool();
         if (context.kernel().stays() && pool.budgetBytes() == 0) {
             return new Fact(
                     machine.name(),

@@ -26,13 +26,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Updates a plugin only if the new build produces the same output. A past run is repeated with each
  * build, on the current inputs. Neither output is published.
  */
-public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
+public record PluginCanary(
+        ServiceContext context,
+        ClusterSettings cluster,
+        Supplier<GoldenTests> golden,
+        PluginAdmin plugins) {
 
     /** Repeats the run with this ID or, if it is null, the last run that used the plugin. */
     public CanaryResult update(String nameOrFile, @Nullable String id) {
@@ -42,8 +47,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
         try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             GoldenResult result = compare(repeated, installed, candidate, scratch.path());
             if (result.same()) {
-                new ClusterSettings(context.services())
-                        .deploy(context.caller(), () -> plugins.update(nameOrFile));
+                cluster.deploy(context.caller(), () -> plugins.update(nameOrFile));
             }
             return new CanaryResult(
                     PluginSummary.of(candidate, result.same()), repeated.run(), result, installed);
@@ -104,7 +108,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
         var outputs =
                 new GoldenTests.OutputComparison(
                         archive.dag(), repeated.scenario(), label, scratch, actual);
-        return context.need(GoldenTests.class).compare(context.caller(), outputs);
+        return golden.get().compare(context.caller(), outputs);
     }
 
     static boolean completed(RunReport report) {
@@ -122,10 +126,7 @@ public record PluginCanary(ServiceContext context, PluginAdmin plugins) {
         return new InternalRuns(context, InternalPurpose.COMPARISON)
                 .run(
                         RunRequest.builder(archive, context.workspace().root())
-                                .outputs(
-                                        context.need(GoldenTests.class)
-                                                .outputs(context.caller(), target)
-                                                .uris())
+                                .outputs(golden.get().outputs(context.caller(), target).uris())
                                 .isolation(isolation)
                                 .boundAs(repeated)
                                 .builds(List.of(build))

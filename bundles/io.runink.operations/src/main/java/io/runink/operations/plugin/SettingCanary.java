@@ -28,13 +28,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Shows the effect of a value before it applies. A past run is repeated on its current inputs, with
  * the current value and with the new one. Neither output is published.
  */
-public record SettingCanary(ServiceContext context, Plugin plugin, String key, String value) {
+public record SettingCanary(
+        ServiceContext context,
+        Supplier<GoldenTests> golden,
+        Plugin plugin,
+        String key,
+        String value) {
 
     /**
      * Compares the two repetitions.
@@ -92,7 +98,7 @@ public record SettingCanary(ServiceContext context, Plugin plugin, String key, S
         var outputs =
                 new GoldenTests.OutputComparison(
                         archive.dag(), run.scenario(), label.toString(), scratch, actual);
-        GoldenResult rows = context.need(GoldenTests.class).compare(context.caller(), outputs);
+        GoldenResult rows = golden.get().compare(context.caller(), outputs);
         return counts.isEmpty()
                 ? rows
                 : new GoldenResult(
@@ -137,10 +143,7 @@ public record SettingCanary(ServiceContext context, Plugin plugin, String key, S
         RunRequest request =
                 RunRequest.builder(archive, Path.of(origin.workspace()))
                         .inputs(origin.inputs())
-                        .outputs(
-                                context.need(GoldenTests.class)
-                                        .outputs(context.caller(), target)
-                                        .uris())
+                        .outputs(golden.get().outputs(context.caller(), target).uris())
                         .isolation(origin.isolation())
                         .partition(origin.partition())
                         .again(

@@ -2,7 +2,6 @@ package io.runink.operations.refresh;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
-import io.runink.api.barn.BarnRecord;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.operations.state.Acceptances;
@@ -50,6 +49,7 @@ public final class Refresh {
     private static final String ACCEPTED = "the request accepts its earlier rows";
 
     private final ServiceContext context;
+    private final RerunStarter starter;
     private final StateReader reader;
     private final RefreshRequest request;
     private StateSnapshot snapshot;
@@ -74,8 +74,13 @@ public final class Refresh {
     private final Map<Acceptances, Instant> acceptances = new HashMap<>();
 
     /** Plans a refresh. */
-    public Refresh(ServiceContext context, StateReader reader, RefreshRequest request) {
+    public Refresh(
+            ServiceContext context,
+            RerunStarter starter,
+            StateReader reader,
+            RefreshRequest request) {
         this.context = context;
+        this.starter = starter;
         this.reader = reader;
         this.request = request;
         this.snapshot = reader.read();
@@ -183,7 +188,7 @@ public final class Refresh {
         try (Barn.Watch _ =
                 barn.watch(
                         barn.image().revision(),
-                        it -> changed.release(affectsStates(it.record()) ? 1 : 0))) {
+                        it -> changed.release(StateReader.affectedBy(it.record()) ? 1 : 0))) {
             while (!steps.isEmpty() && !Thread.currentThread().isInterrupted() && advance()) {
                 boolean _ =
                         changed.tryAcquire(
@@ -194,21 +199,6 @@ public final class Refresh {
             Thread.currentThread().interrupt();
         }
         return result(RefreshOutcome.BLOCKED);
-    }
-
-    /** Returns whether a record can change a state, or end a wait. */
-    static boolean affectsStates(BarnRecord record) {
-        return switch (record) {
-            case BarnRecord.RunEnded _,
-                    BarnRecord.RowsDiscarded _,
-                    BarnRecord.DeploymentPut _,
-                    BarnRecord.MomentsDecided _,
-                    BarnRecord.Compacted _ ->
-                    true;
-            case BarnRecord.WorkflowMoved it -> it.ended() != null;
-            case BarnRecord.TaskPut it -> it.task().awaitsApproval();
-            default -> false;
-        };
     }
 
     /** Starts the jobs that are ready, and returns whether any is running. */
@@ -322,7 +312,7 @@ public final class Refresh {
         started.addAll(unsafe);
         rerun.due().forEach(it -> started.add(it.key()));
         try {
-            new RerunStarter(context).start(rerun, snapshot.image()).ifPresent(workflows::add);
+            starter.start(rerun, snapshot.image()).ifPresent(workflows::add);
             return true;
         } catch (RuninkException e) {
             if (e.problems().getFirst().code().equals(ALREADY_RUNNING)) {

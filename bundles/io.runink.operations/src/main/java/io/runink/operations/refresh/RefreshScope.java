@@ -40,8 +40,7 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
                         .collect(Collectors.toCollection(HashSet::new));
         if (!request.deployment().isEmpty()) {
             Deployment deployment =
-                    new DeploymentCatalog(context)
-                            .find(request.herd(), request.deployment())
+                    DeploymentCatalog.find(context, request.herd(), request.deployment())
                             .deployment();
             selected.removeIf(it ->
                     !Deployment.key(it.definition().herd(), it.definition().deployment())

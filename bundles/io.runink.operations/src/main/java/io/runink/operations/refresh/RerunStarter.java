@@ -24,9 +24,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Starts reruns with the caller's rights. Without a server, it also waits for their end. */
-record RerunStarter(ServiceContext context) {
+public record RerunStarter(
+        ServiceContext context, Supplier<Workflows> workflows, Supplier<DagRegistry> registry) {
 
     /** Returns the ID of the workflow, if the rerun uses one. */
     Optional<String> start(Rerun rerun, BarnImage image) {
@@ -54,7 +56,8 @@ record RerunStarter(ServiceContext context) {
             }
             case NEW_WORKFLOW ->
                     follow(
-                            context.need(Workflows.class)
+                            workflows
+                                    .get()
                                     .open(
                                             context.who(),
                                             job
@@ -97,7 +100,7 @@ record RerunStarter(ServiceContext context) {
 
     private Optional<String> follow(String workflow) {
         if (!context.kernel().server()) {
-            new WorkflowCatalog(context).follow(workflow, _ -> {});
+            new WorkflowCatalog(context, workflows).follow(workflow, _ -> {});
         }
         return Optional.of(workflow);
     }
@@ -138,7 +141,7 @@ record RerunStarter(ServiceContext context) {
                         .connections(origin.connections())
                         .engine(origin.engine())
                         .build();
-        context.need(DagRegistry.class)
+        registry.get()
                 .admit(
                         context.caller().inHerd(last.herd()).at(workspace),
                         DagRegistry.AdmissionRequest.of(request, ""));

@@ -6,7 +6,6 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.node.NodeLink;
 import io.runink.api.notice.Notice;
 import io.runink.operations.state.StateReader;
-import io.runink.servicekit.Services;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,8 @@ public final class StateMonitor implements Runnable {
      */
     private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
-    private final Services services;
+    private final Supplier<Barn> platformBarn;
+    private final Supplier<NodeLink> link;
     private final StateReader reader;
 
     /** When to raise alerts, by their kind and deployment. Further events do not postpone this. */
@@ -49,8 +50,9 @@ public final class StateMonitor implements Runnable {
 
     private final Set<String> raised = new HashSet<>();
 
-    public StateMonitor(Services services, StateReader reader) {
-        this.services = services;
+    public StateMonitor(Supplier<Barn> platformBarn, Supplier<NodeLink> link, StateReader reader) {
+        this.platformBarn = platformBarn;
+        this.link = link;
         this.reader = reader;
     }
 
@@ -61,7 +63,7 @@ public final class StateMonitor implements Runnable {
             while (true) {
                 Thread.sleep(PAUSE_MIN);
                 try {
-                    watch(services.need(Barn.class));
+                    watch(platformBarn.get());
                 } catch (RuntimeException e) {
                     LOG.warn("the states of datasets will be checked again: {}", e.toString());
                     Thread.sleep(PAUSE_MAX);
@@ -74,7 +76,7 @@ public final class StateMonitor implements Runnable {
 
     /** Runs one check, and waits for a reason to run the next. */
     private void watch(Barn barn) throws InterruptedException {
-        if (!barn.alone() && !(services.need(NodeLink.class).leads() && barn.upgraded())) {
+        if (!barn.alone() && !(link.get().leads() && barn.upgraded())) {
             return;
         }
         BarnImage image = barn.image();
@@ -82,7 +84,7 @@ public final class StateMonitor implements Runnable {
         try (Barn.Watch _ =
                 barn.watch(
                         image.revision(),
-                        it -> changed.release(Refresh.affectsStates(it.record()) ? 1 : 0))) {
+                        it -> changed.release(StateReader.affectedBy(it.record()) ? 1 : 0))) {
             Instant start = Instant.now();
             if (!image.automation().deployments().isEmpty()) {
                 check(barn, start);

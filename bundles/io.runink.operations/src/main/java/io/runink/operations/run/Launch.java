@@ -42,21 +42,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /** Resolved pipelines and their datasets. All are admitted before any starts. */
 public final class Launch {
 
     private final ServiceContext context;
+    private final DagRegistry registry;
+    private final Supplier<Workflows> workflows;
+    private final Supplier<PluginAdmin> pluginAdmin;
     private final LaunchRequest request;
     private final List<ExecutablePipeline> pipelines;
     private final ResolvedDatasets datasets;
 
     /** Compiles or opens the pipelines. This does not need the Barn, which may be starting. */
-    public Launch(ServiceContext context, LaunchRequest request) {
+    public Launch(
+            ServiceContext context,
+            DagRegistry registry,
+            Supplier<Workflows> workflows,
+            Supplier<PluginAdmin> pluginAdmin,
+            LaunchRequest request) {
         this.context = context;
+        this.registry = registry;
+        this.workflows = workflows;
+        this.pluginAdmin = pluginAdmin;
         this.request = request;
         Caller caller = context.caller();
-        DagRegistry registry = context.need(DagRegistry.class);
         pipelines = registry.resolve(caller, request.source()).pipelines();
         if (pipelines.size() > 1) {
             rejectSinglePipelineOptions();
@@ -74,7 +85,6 @@ public final class Launch {
     }
 
     private void admit() {
-        DagRegistry registry = context.need(DagRegistry.class);
         for (ExecutablePipeline pipeline : pipelines) {
             DagArchive archive = pipeline.archive();
             registry.admit(
@@ -139,9 +149,9 @@ public final class Launch {
 
     private LaunchResult runWorkflow(LaunchObserver observer) {
         List<RunRequest> requests = workflowRequests();
-        String id = context.need(Workflows.class).open(context.who(), requests, request.timeout());
+        String id = workflows.get().open(context.who(), requests, request.timeout());
         WorkflowDetail workflow =
-                new WorkflowCatalog(context)
+                new WorkflowCatalog(context, workflows)
                         .follow(
                                 id,
                                 run ->
@@ -216,10 +226,9 @@ public final class Launch {
     public SubmittedRun submit() {
         admit();
         if (isWorkflow()) {
-            new WorkflowCatalog(context).requireServer();
+            new WorkflowCatalog(context, workflows).requireServer();
             return SubmittedRun.ofWorkflow(
-                    context.need(Workflows.class)
-                            .open(context.who(), workflowRequests(), request.timeout()));
+                    workflows.get().open(context.who(), workflowRequests(), request.timeout()));
         }
         if (pipelines.size() > 1) {
             throw ServiceError.WRONG_USAGE.exception(
@@ -261,7 +270,7 @@ public final class Launch {
         if (nameOrFile.contains("/") || nameOrFile.endsWith(".jar")) {
             context.workspace().requireLocal("a file");
         }
-        return context.need(PluginAdmin.class).beside(nameOrFile);
+        return pluginAdmin.get().beside(nameOrFile);
     }
 
     private boolean incremental(Dag dag) {

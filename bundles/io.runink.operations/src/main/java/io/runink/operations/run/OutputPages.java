@@ -10,13 +10,14 @@ import io.runink.service.run.RunService.RunOutputPage;
 import io.runink.service.run.RunService.RunOutputQuery;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads the output of a run for callers who may see it.
  *
  * @param run read before the output, so that the last page of a finished run is complete
  */
-public record OutputPages(ServiceContext context, RunRecord run) {
+public record OutputPages(ServiceContext context, Supplier<RunOutputs> outputs, RunRecord run) {
 
     /** Enough for the end of a Python traceback. */
     private static final int LAST_LINES = 20;
@@ -56,7 +57,7 @@ public record OutputPages(ServiceContext context, RunRecord run) {
     }
 
     private RunOutputPage read(String step, String after, int tail) {
-        RunOutputs.Page page = context.need(RunOutputs.class).read(run.run(), step, after, tail);
+        RunOutputs.Page page = outputs.get().read(run.run(), step, after, tail);
         return new RunOutputPage(
                 run.run(), page.lines(), page.next(), page.more(), finished(), page.unreachable());
     }

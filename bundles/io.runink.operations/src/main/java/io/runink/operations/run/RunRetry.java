@@ -31,10 +31,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the request that repeats a failed or canceled run. */
-public record RunRetry(ServiceContext context, RunRecord run) {
+public record RunRetry(ServiceContext context, Supplier<DagRegistry> registry, RunRecord run) {
 
     /** A repetition may have started on a node whose clock is behind. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
@@ -82,7 +83,7 @@ public record RunRetry(ServiceContext context, RunRecord run) {
                     "find it with 'runi workflows list', and retry the workflow");
         }
         if (redirected(origin, archive)) {
-            context.need(DagRegistry.class)
+            registry.get()
                     .admit(
                             context.caller().inHerd(run.herd()).at(Path.of(origin.workspace())),
                             new DagRegistry.AdmissionRequest(

@@ -6,14 +6,12 @@ import io.runink.api.barn.SharedSettings;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeSettings;
-import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeState;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.PluginAdmin;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.plugin.PluginService.NodeDifference;
-import io.runink.servicekit.Services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -32,7 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the cluster's settings for services, which have authorized the caller. */
-public record ClusterSettings(Services services) {
+public record ClusterSettings(SettingsStores stores) {
 
     /** The key of a failure that prevents a node from applying anything. */
     static final String EVERYTHING = "*";
@@ -49,7 +47,7 @@ public record ClusterSettings(Services services) {
     /** Returns whether settings are shared: false if standalone, or while any node is older. */
     public boolean active() {
         try {
-            return !services.kernel().temporary() && services.replica().active();
+            return !stores.kernel().temporary() && stores.replica().get().active();
         } catch (RuninkException starting) {
             return Facts.enabled(barn().image());
         }
@@ -57,7 +55,7 @@ public record ClusterSettings(Services services) {
 
     /** See {@link io.runink.api.node.SettingsReplica#sync}. */
     public Map<String, String> sync() {
-        return active() ? new Reconciler(services).sync() : Map.of();
+        return active() ? new Reconciler(stores).sync() : Map.of();
     }
 
     /**
@@ -88,7 +86,7 @@ public record ClusterSettings(Services services) {
             return barn().node();
         }
         if (active()) {
-            known.addAll(services.need(NodeLink.class).others());
+            known.addAll(stores.link().get().others());
         }
         if (!known.contains(name)) {
             throw ServiceError.NODE_UNKNOWN.exception(
@@ -117,7 +115,7 @@ public record ClusterSettings(Services services) {
                 target == null
                         ? draft -> draft.set(key, value)
                         : draft -> draft.override(target, key, value.isEmpty() ? null : value);
-        Reconciler reconciler = new Reconciler(services);
+        Reconciler reconciler = new Reconciler(stores);
         var _ = reconciler.sync();
         Set<String> overriding = reconciler.commit(change).overrides(key).keySet();
         if (target == null && !overriding.isEmpty()) {
@@ -141,7 +139,7 @@ public record ClusterSettings(Services services) {
             return action.get();
         }
         Set<String> changed = new TreeSet<>();
-        T result = new Reconciler(services).publish(action, key, false, changed);
+        T result = new Reconciler(stores).publish(action, key, false, changed);
         confirm(caller, changed);
         return result;
     }
@@ -154,14 +152,13 @@ public record ClusterSettings(Services services) {
     /** Installs a plugin as an override of this node. */
     public Plugin deployHere(Supplier<Plugin> action) {
         return active()
-                ? new Reconciler(services)
+                ? new Reconciler(stores)
                         .publish(action, ClusterSettings::key, true, new TreeSet<>())
                 : action.get();
     }
 
     /** Restores the cluster's previous build, which this node may never have had. */
-    public Plugin rollback(Caller caller, String name) {
-        PluginAdmin plugins = services.need(PluginAdmin.class);
+    public Plugin rollback(Caller caller, PluginAdmin plugins, String name) {
         return deploy(
                 caller,
                 () -> {
@@ -178,7 +175,7 @@ public record ClusterSettings(Services services) {
                                             .noneMatch(it -> key(it).equals(key)))) {
                         return plugins.rollback(name);
                     }
-                    new Reconciler(services).write(key, previous);
+                    new Reconciler(stores).write(key, previous);
                     return plugins.plugin(key.substring(HomeSettings.PLUGIN.length()));
                 });
     }
@@ -227,7 +224,7 @@ public record ClusterSettings(Services services) {
     private List<NodeDifference> askAll(Duration timeout) {
         Map<String, NodeState> states = barn().image().nodes();
         Map<String, CompletableFuture<List<NodeDifference>>> answers = new TreeMap<>();
-        for (String node : services.need(NodeLink.class).others()) {
+        for (String node : stores.link().get().others()) {
             NodeState state = states.get(node);
             boolean lost = state != null && state.status() == NodeState.Status.LOST;
             answers.put(node, ask(node, lost ? BRIEF : timeout));
@@ -240,7 +237,7 @@ public record ClusterSettings(Services services) {
     /** Synchronizes, and returns all failures instead of throwing. */
     Map<String, String> failures() {
         try {
-            return new Reconciler(services).sync();
+            return new Reconciler(stores).sync();
         } catch (RuninkException e) {
             return Map.of(EVERYTHING, e.problems().getFirst().text());
         }
@@ -248,7 +245,8 @@ public record ClusterSettings(Services services) {
 
     private CompletableFuture<List<NodeDifference>> ask(String node, Duration timeout) {
         var silent = new NodeDifference(node, EVERYTHING, UNCONFIRMED, "the node did not respond");
-        return services.need(NodeLink.class)
+        return stores.link()
+                .get()
                 .ask(node, SettingsLoop.TOPIC, new byte[0])
                 .thenApply(answer -> {
                     try {
@@ -272,6 +270,6 @@ public record ClusterSettings(Services services) {
     }
 
     private Barn barn() {
-        return services.need(Barn.class);
+        return stores.barn().get();
     }
 }

@@ -9,7 +9,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeSettings;
 import io.runink.api.node.NodeLink;
 import io.runink.service.ServiceError;
-import io.runink.servicekit.Services;
 import io.runink.support.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,12 +46,12 @@ final class Reconciler {
     private final SharedFiles files;
     private final Path appliedFile;
 
-    Reconciler(Services services) {
-        this.barn = services.need(Barn.class);
-        this.link = services.need(NodeLink.class);
-        this.home = services.need(HomeSettings.class);
-        this.files = new SharedFiles(services.kernel().home(), services.replica());
-        this.appliedFile = services.kernel().home().resolve("config/cluster.properties");
+    Reconciler(SettingsStores stores) {
+        this.barn = stores.barn().get();
+        this.link = stores.link().get();
+        this.home = stores.home().get();
+        this.files = new SharedFiles(stores.kernel().home(), stores.replica().get());
+        this.appliedFile = stores.kernel().home().resolve("config/cluster.properties");
     }
 
     /** Imports the home or its edits, applies the cluster's values, and returns the failures. */

@@ -4,7 +4,6 @@ import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Facts;
 import io.runink.api.barn.SharedSettings;
-import io.runink.api.node.HomeSettings;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.servicekit.Services;
@@ -39,7 +38,7 @@ public final class SettingsLoop implements NodeResponder {
     /** Longer, because each attempt may verify a rejected jar again. */
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    private final Services services;
+    private final SettingsStores stores;
     private final Barn barn;
     private final Semaphore changed = new Semaphore(1);
     private volatile boolean stopped;
@@ -55,7 +54,7 @@ public final class SettingsLoop implements NodeResponder {
 
     @Activate
     public SettingsLoop(@Reference Services services, @Reference Barn barn) {
-        this.services = services;
+        this.stores = new SettingsStores(services);
         this.barn = barn;
         if (!barn.alone()) {
             Thread.ofPlatform().name("settings").daemon().start(this::repeat);
@@ -94,19 +93,15 @@ public final class SettingsLoop implements NodeResponder {
         if (watch == null) {
             watch = barn.watch(barn.image().revision(), this::follow);
         }
-        NodeLink link = services.need(NodeLink.class);
-        Local now =
-                new Local(
-                        services.need(HomeSettings.class).read(),
-                        link.leads(),
-                        Set.copyOf(link.others()));
+        NodeLink link = stores.link().get();
+        Local now = new Local(stores.home().get().read(), link.leads(), Set.copyOf(link.others()));
         boolean retry =
                 failures.containsKey(ClusterSettings.EVERYTHING)
                         || (!failures.isEmpty() && System.nanoTime() - attempted > RETRY.toNanos());
         if (woken || retry || !now.equals(seen)) {
             seen = now;
             attempted = System.nanoTime();
-            failures = Facts.enabled(barn.image()) ? new Reconciler(services).sync() : Map.of();
+            failures = Facts.enabled(barn.image()) ? new Reconciler(stores).sync() : Map.of();
         }
     }
 
@@ -133,6 +128,6 @@ public final class SettingsLoop implements NodeResponder {
 
     @Override
     public byte[] answer(byte[] question) throws IOException {
-        return TextMap.bytes(new ClusterSettings(services).failures());
+        return TextMap.bytes(new ClusterSettings(stores).failures());
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** Lists the jobs that a deployment is expected to have built. */
 record DeployedJobs(
         ServiceContext context,
+        Triggers triggers,
         Footprints footprints,
         Automation state,
         Herd herd,
@@ -37,8 +38,7 @@ record DeployedJobs(
         Map<String, List<RunGroup>> byPartition =
                 runs.stream().collect(Collectors.groupingBy(it -> it.definition().partition()));
         List<Job> jobs = new ArrayList<>();
-        ExpectedPartitions expected =
-                new ExpectedPartitions(deployed, context.need(Triggers.class).partitions());
+        ExpectedPartitions expected = new ExpectedPartitions(deployed, triggers.partitions());
         List<RunGroup> begun = new ArrayList<>(runs);
         unfinished.stream()
                 .filter(it ->

@@ -2,6 +2,7 @@ package io.runink.operations.state;
 
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.BarnRecord;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.herd.Herd;
@@ -25,16 +26,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Collects what the states of datasets depend on: the Barn, the history, DAGs and local files. */
 public final class StateReader {
     private final Services services;
+    private final Supplier<Triggers> triggers;
+    private final Supplier<QuarantineService> quarantine;
 
     private final Footprints footprints = new Footprints();
 
-    public StateReader(Services services) {
+    public StateReader(
+            Services services,
+            Supplier<Triggers> triggers,
+            Supplier<QuarantineService> quarantine) {
         this.services = services;
+        this.triggers = triggers;
+        this.quarantine = quarantine;
     }
 
     /** Evaluates all herds with the platform's rights, because one herd can feed another. */
@@ -54,9 +63,7 @@ public final class StateReader {
         Jobs jobs =
                 new Jobs(expected(context, image, runs), runs, it -> footprints.of(context, it));
         List<QuarantineService.OpenRows> rejected =
-                runs.isEmpty()
-                        ? List.of()
-                        : context.need(QuarantineService.class).openRows(context.caller());
+                runs.isEmpty() ? List.of() : quarantine.get().openRows(context.caller());
         rejected.forEach(jobs::addRejected);
         for (Job job : jobs.all()) {
             if (job.footprint().hasBookmark()) {
@@ -77,6 +84,21 @@ public final class StateReader {
                 .filter(it -> it.footprint().appends())
                 .forEach(it -> findEdited(it, graph));
         return new StateSnapshot(image, graph, StateRules.of(graph, InputFiles::differ), rejected);
+    }
+
+    /** Returns whether a record can change a state, or end a wait. */
+    public static boolean affectedBy(BarnRecord record) {
+        return switch (record) {
+            case BarnRecord.RunEnded _,
+                    BarnRecord.RowsDiscarded _,
+                    BarnRecord.DeploymentPut _,
+                    BarnRecord.MomentsDecided _,
+                    BarnRecord.Compacted _ ->
+                    true;
+            case BarnRecord.WorkflowMoved it -> it.ended() != null;
+            case BarnRecord.TaskPut it -> it.task().awaitsApproval();
+            default -> false;
+        };
     }
 
     private List<Job> expected(ServiceContext context, BarnImage image, List<RunGroup> runs) {
@@ -101,6 +123,7 @@ public final class StateReader {
                         jobs.addAll(
                                 new DeployedJobs(
                                                 context,
+                                                triggers.get(),
                                                 footprints,
                                                 image.automation(),
                                                 herd,
@@ -113,10 +136,7 @@ public final class StateReader {
 
     private void addActivity(ServiceContext context, BarnImage image, Jobs jobs) {
         JobActivity activity =
-                new JobActivity(
-                        image,
-                        context.kernel().server(),
-                        context.need(Triggers.class).partitions());
+                new JobActivity(image, context.kernel().server(), triggers.get().partitions());
         for (RunRecord run : image.runs().values()) {
             if (!run.status().ended()) {
                 RunDefinition.of(run)

@@ -28,12 +28,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds and describes the workflows that the caller may see. */
-public record WorkflowCatalog(ServiceContext context) {
+public record WorkflowCatalog(ServiceContext context, Supplier<Workflows> workflows) {
     /** The number of queued runs whose wait is explained. Each needs a scheduling decision. */
     private static final int EXPLAINED_MAX = 10;
 
@@ -93,7 +94,7 @@ public record WorkflowCatalog(ServiceContext context) {
     public WorkflowDetail follow(String id, Consumer<RunRecord> ended) {
         Workflow workflow;
         try (ProgressListener progress = context.caller().listener().progress()) {
-            workflow = context.need(Workflows.class).follow(context.who(), id, ended, progress);
+            workflow = workflows.get().follow(context.who(), id, ended, progress);
         }
         // After a cancellation by interrupt, the Barn must still be read once.
         boolean interrupted = Thread.interrupted();
@@ -203,7 +204,7 @@ public record WorkflowCatalog(ServiceContext context) {
         WorkflowPart part = workflow.part(key);
         WorkflowStep step = workflow.member(key).step();
         if (part.state() == State.READY && !context.barn().alone()) {
-            return context.need(Workflows.class).obstacle(workflow, key).orElse(part.reason());
+            return workflows.get().obstacle(workflow, key).orElse(part.reason());
         }
         if (part.state() != State.WAITING) {
             return part.reason();

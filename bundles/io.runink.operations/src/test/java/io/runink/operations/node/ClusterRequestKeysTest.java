@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.access.Principal;
+import io.runink.api.barn.Barn;
 import io.runink.api.barn.Facts;
+import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.service.gateway.RequestKeys.Earlier;
 import io.runink.service.gateway.RequestKeys.Keyed;
+import io.runink.servicekit.Services;
 import io.runink.servicekit.testing.FakeReplica;
 import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
@@ -65,8 +68,7 @@ final class ClusterRequestKeysTest {
 
     private ClusterRequestKeys on(String node) {
         bench.barn.node = node;
-        return nodes.computeIfAbsent(
-                node, _ -> new ClusterRequestKeys(bench.services.provider(), () -> now));
+        return nodes.computeIfAbsent(node, _ -> newKeys(bench.services.provider()));
     }
 
     @Test
@@ -106,5 +108,13 @@ final class ClusterRequestKeysTest {
         now = now.plus(Duration.ofDays(1));
         assertThat(on("n1").reserve(REQUEST)).isEmpty();
         assertThat(Facts.under("request-keys/", bench.barn.image())).hasSize(1);
+    }
+
+    private ClusterRequestKeys newKeys(Services services) {
+        return new ClusterRequestKeys(
+                services.lazy(HomeReplica.class),
+                services.lazy(Barn.class),
+                services.lazy(NodeLink.class),
+                () -> now);
     }
 }

@@ -227,7 +227,7 @@ final class ClusterSettingsTest {
                 new SettingsLoop(n2.bench.services.provider(), n2.bench.services.need(Barn.class));
         try {
             for (String rows : List.of("1", "2")) {
-                new Reconciler(n1.bench.services.provider()).commit(it -> it.set(ROWS, rows));
+                new Reconciler(n1.settings.stores()).commit(it -> it.set(ROWS, rows));
                 assertThat(n2.written.poll(10, TimeUnit.SECONDS)).isEqualTo(rows);
             }
         } finally {

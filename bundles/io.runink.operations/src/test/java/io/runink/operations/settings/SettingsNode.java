@@ -68,7 +68,7 @@ final class SettingsNode implements HomeSettings, NodeLink, HomeReplica {
         bench.services.add(Barn.class, this, () -> named);
         bench.services.add(HomeSettings.class, this, () -> this);
         bench.services.add(NodeLink.class, this, () -> this);
-        settings = new ClusterSettings(bench.services.provider());
+        settings = new ClusterSettings(new SettingsStores(bench.services.provider()));
         cluster.add(this);
     }
 
