@@ -1,8 +1,13 @@
 package io.runink.compliance;
 
+import io.runink.api.command.Retention;
+import io.runink.api.log.DecisionLog;
 import io.runink.api.run.RunRecord;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.report.ColumnAccessAudit;
 import io.runink.compliance.report.ContractChanges;
+import io.runink.compliance.report.Decisions;
 import io.runink.compliance.report.EvidenceSigner;
 import io.runink.compliance.report.LeakScan;
 import io.runink.compliance.report.PersonalDataAudit;
@@ -19,11 +24,13 @@ import io.runink.service.compliance.MaskingReport;
 import io.runink.service.compliance.PersonalDataReport;
 import io.runink.service.compliance.ProcessingReport;
 import io.runink.service.compliance.RetentionReport;
+import io.runink.service.golden.GoldenTests;
 import io.runink.service.provenance.RowTracking;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -33,52 +40,66 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultComplianceService implements ComplianceService {
 
     private final Services services;
+    private final LineageServices lineage;
+    private final DatasetServices datasets;
+    private final Supplier<DecisionLog> decisionLog;
+    private final Supplier<Retention> retention;
+    private final Supplier<GoldenTests> goldenTests;
 
     @Activate
     public DefaultComplianceService(@Reference Services services) {
         this.services = services;
+        this.lineage = new LineageServices(services);
+        this.datasets = new DatasetServices(services);
+        this.decisionLog = services.lazy(DecisionLog.class);
+        this.retention = services.lazy(Retention.class);
+        this.goldenTests = services.lazy(GoldenTests.class);
     }
 
     @Override
     public ProcessingReport records(Caller caller, ComplianceScope scope) {
-        return new ProcessingRecords(new ServiceContext(services, caller)).report(scope.herd());
+        return new ProcessingRecords(context(caller), lineage, signer(caller)).report(scope.herd());
     }
 
     @Override
     public PersonalDataReport personalData(Caller caller, ComplianceScope scope) {
-        return new PersonalDataAudit(new ServiceContext(services, caller)).inventory(scope.herd());
+        return new PersonalDataAudit(context(caller), lineage, datasets.scan(), signer(caller))
+                .inventory(scope.herd());
     }
 
     @Override
     public MaskingReport masking(Caller caller, ComplianceScope scope) {
-        return new PersonalDataAudit(new ServiceContext(services, caller)).masking(scope.herd());
+        return new PersonalDataAudit(context(caller), lineage, datasets.scan(), signer(caller))
+                .masking(scope.herd());
     }
 
     @Override
     public RetentionReport retention(Caller caller, ComplianceScope scope) {
-        return new RetentionAudit(new ServiceContext(services, caller)).report(scope.herd());
+        return new RetentionAudit(context(caller), lineage, retention, signer(caller))
+                .report(scope.herd());
     }
 
     @Override
     public LeakReport leaks(Caller caller, ComplianceScope scope) {
-        return new LeakScan(new ServiceContext(services, caller)).report(scope.herd());
+        return new LeakScan(context(caller), lineage, datasets, signer(caller))
+                .report(scope.herd());
     }
 
     @Override
     public ColumnAccessReport access(Caller caller, ColumnAccessQuery query) {
-        return new ColumnAccessAudit(new ServiceContext(services, caller))
+        return new ColumnAccessAudit(context(caller), lineage, decisions(caller))
                 .report(query.column(), query.since());
     }
 
     @Override
     public ContractChangeReport changes(Caller caller, ContractChangeQuery query) {
-        return new ContractChanges(new ServiceContext(services, caller)).report(query.id());
+        return new ContractChanges(context(caller), goldenTests, decisions(caller))
+                .report(query.id());
     }
 
     @Override
     public VerifiedEvidence verify(Caller caller, EvidenceCheck request) {
-        return new EvidenceSigner(new ServiceContext(services, caller))
-                .verify(request.file(), request.key());
+        return signer(caller).verify(request.file(), request.key());
     }
 
     @Override
@@ -89,9 +110,9 @@ public final class DefaultComplianceService implements ComplianceService {
                     "'" + request.file().name() + "' is not a file",
                     "specify a file that a run wrote");
         }
-        RowTracking.WrittenFile written = services.need(RowTracking.class).writerOf(caller, path);
+        RowTracking.WrittenFile written = datasets.tracking().get().writerOf(caller, path);
         RunRecord run = written.run();
-        return new EvidenceSigner(new ServiceContext(services, caller))
+        return signer(caller)
                 .sign(
                         "attest",
                         evidence ->
@@ -105,5 +126,17 @@ public final class DefaultComplianceService implements ComplianceService {
                                         run.dagDigest(),
                                         written.output().isEmpty() ? "dlq" : written.output(),
                                         evidence));
+    }
+
+    private ServiceContext context(Caller caller) {
+        return new ServiceContext(services, caller);
+    }
+
+    private Decisions decisions(Caller caller) {
+        return new Decisions(context(caller), decisionLog);
+    }
+
+    private EvidenceSigner signer(Caller caller) {
+        return new EvidenceSigner(decisions(caller));
     }
 }

@@ -25,6 +25,11 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.run.SlicePool;
 import io.runink.api.secret.SecretStore;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.LineageServices;
+import io.runink.compliance.dependency.QueueServices;
+import io.runink.compliance.erasure.ErasurePlanner;
+import io.runink.compliance.report.Decisions;
 import io.runink.json.Json;
 import io.runink.ledger.Dsse;
 import io.runink.ledger.SigningKey;
@@ -177,6 +182,26 @@ public final class ComplianceFixture extends ServiceBench {
 
     ErasureService erasures() {
         return services.need(ErasureService.class);
+    }
+
+    public LineageServices lineage() {
+        return new LineageServices(services.provider());
+    }
+
+    public DatasetServices datasets() {
+        return new DatasetServices(services.provider());
+    }
+
+    public QueueServices queues() {
+        return new QueueServices(services.provider());
+    }
+
+    public Decisions decisionLog() {
+        return new Decisions(context(), services.provider().lazy(DecisionLog.class));
+    }
+
+    public ErasurePlanner planner() {
+        return new ErasurePlanner(context(), lineage(), datasets(), queues(), decisionLog());
     }
 
     Caller user(String name) {

@@ -3,6 +3,7 @@ package io.runink.lineage;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DataFlow;
+import io.runink.api.lineage.LineageIndex;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.lineage.ColumnProtection;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,10 +35,14 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultLineageQueries implements LineageQueries {
 
     private final Services services;
+    private final Supplier<LineageIndex> index;
+    private final Supplier<ProtectionQueries> protections;
 
     @Activate
     public DefaultLineageQueries(@Reference Services services) {
         this.services = services;
+        this.index = services.lazy(LineageIndex.class);
+        this.protections = services.lazy(ProtectionQueries.class);
     }
 
     @Override
@@ -48,7 +54,7 @@ public final class DefaultLineageQueries implements LineageQueries {
         Instant at = query.at().isEmpty() ? null : time(query.at());
         ServiceContext context = new ServiceContext(services, caller);
         new PastRuns(context).fetchLineage();
-        VisibleFlows known = new VisibleFlows(context);
+        VisibleFlows known = new VisibleFlows(context, index);
         Trace trace = new Trace(at == null ? known.all() : known.completed(at));
         Trace.Place start = new DatasetReference(context, query.dataset()).in(trace);
         Trace.Found up = query.up() || !query.down() ? trace.up(start, query.depth()) : null;
@@ -69,12 +75,13 @@ public final class DefaultLineageQueries implements LineageQueries {
 
     @Override
     public Flows completed(Caller caller) {
-        return new Flows(new VisibleFlows(new ServiceContext(services, caller)).completed(null));
+        return new Flows(
+                new VisibleFlows(new ServiceContext(services, caller), index).completed(null));
     }
 
     @Override
     public Flows all(Caller caller) {
-        return new Flows(new VisibleFlows(new ServiceContext(services, caller)).all());
+        return new Flows(new VisibleFlows(new ServiceContext(services, caller), index).all());
     }
 
     @Override
@@ -84,7 +91,7 @@ public final class DefaultLineageQueries implements LineageQueries {
     }
 
     /** Explains the latest run of each pipeline that has written a column. */
-    private static List<ColumnProtection> protection(
+    private List<ColumnProtection> protection(
             ServiceContext context, Trace trace, Trace.Place place) {
         String column = place.column();
         if (column == null) {
@@ -99,7 +106,8 @@ public final class DefaultLineageQueries implements LineageQueries {
         for (DataFlow flow : latest.values()) {
             try {
                 all.addAll(
-                        context.need(ProtectionQueries.class)
+                        protections
+                                .get()
                                 .explain(
                                         context.caller(),
                                         new ProtectionQueries.WrittenColumn(flow, column))

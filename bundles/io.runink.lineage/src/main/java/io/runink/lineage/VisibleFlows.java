@@ -21,10 +21,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The data flows that the caller may see. */
-record VisibleFlows(ServiceContext context) {
+record VisibleFlows(ServiceContext context, Supplier<LineageIndex> index) {
 
     /** Opening a DAG takes a millisecond or two. */
     private static final int PLANNED_MAX = 200;
@@ -32,8 +33,7 @@ record VisibleFlows(ServiceContext context) {
     /** Returns the flows of runs at a given time; null for now. */
     List<DataFlow> completed(@Nullable Instant at) {
         context.files().require(FileKind.LINEAGE);
-        return context.need(LineageIndex.class)
-                .flows(herd -> context.may(Action.RUN_READ, herd), at);
+        return index.get().flows(herd -> context.may(Action.RUN_READ, herd), at);
     }
 
     /** Returns the flows of runs, and those of recorded pipelines that have not run. */
@@ -41,7 +41,7 @@ record VisibleFlows(ServiceContext context) {
         List<DataFlow> flows = new ArrayList<>(completed(null));
         Set<List<String>> ran = new HashSet<>();
         flows.forEach(it -> ran.add(List.of(it.herd(), it.pipeline())));
-        LineageIndex index = context.need(LineageIndex.class);
+        LineageIndex lineage = index.get();
         DatasetUris uris = new DatasetUris(context);
         for (Map.Entry<List<String>, Path> pipeline : recorded(ran).entrySet()) {
             String herd = pipeline.getKey().getFirst();
@@ -49,7 +49,7 @@ record VisibleFlows(ServiceContext context) {
             try {
                 Dag dag = context.compiler().open(jar.toString(), jar).orThrow().dag();
                 flows.addAll(
-                        index.planned(
+                        lineage.planned(
                                 herd, dag, uris.of(dag.herd().isEmpty() ? dag.inHerd(herd) : dag)));
             } catch (RuninkException e) {
                 // Its format is no longer supported, so it cannot run either.

@@ -1,6 +1,8 @@
 package io.runink.provenance;
 
 import io.runink.api.access.Action;
+import io.runink.api.log.DecisionLog;
+import io.runink.api.plugin.PluginAdmin;
 import io.runink.api.run.RunRecord;
 import io.runink.provenance.receipt.Receipts;
 import io.runink.provenance.receipt.RunRepeater;
@@ -10,6 +12,7 @@ import io.runink.service.provenance.ReceiptService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -19,23 +22,27 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultReceiptService implements ReceiptService {
 
     private final Services services;
+    private final Supplier<DecisionLog> decisions;
+    private final Supplier<PluginAdmin> plugins;
 
     @Activate
     public DefaultReceiptService(@Reference Services services) {
         this.services = services;
+        this.decisions = services.lazy(DecisionLog.class);
+        this.plugins = services.lazy(PluginAdmin.class);
     }
 
     @Override
     public Receipt issue(Caller caller, ReceiptQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
-        return new Receipts(context).issue(new PastRuns(context).require(query.id()));
+        return new Receipts(context, decisions).issue(new PastRuns(context).require(query.id()));
     }
 
     @Override
     public OutputVerification verify(Caller caller, VerificationQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         RunRecord run = new PastRuns(context).require(query.id());
-        Receipts receipts = new Receipts(context);
+        Receipts receipts = new Receipts(context, decisions);
         InputFile receipt = query.receipt();
         return receipt == null ? receipts.verify(run) : receipts.verify(run, receipt);
     }
@@ -45,6 +52,6 @@ public final class DefaultReceiptService implements ReceiptService {
         ServiceContext context = new ServiceContext(services, caller);
         RunRecord run = new PastRuns(context).require(query.id());
         context.require(Action.RUN_START, run.herd());
-        return new RunRepeater(context).of(run);
+        return new RunRepeater(context, plugins).of(run);
     }
 }

@@ -7,11 +7,14 @@ import io.runink.provenance.row.RowExplainer;
 import io.runink.provenance.row.RowLocation;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
+import io.runink.service.preview.BucketQueues;
+import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -21,15 +24,19 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultRowProvenance implements RowProvenance {
 
     private final Services services;
+    private final Supplier<RowSearch> search;
+    private final Supplier<BucketQueues> buckets;
 
     @Activate
     public DefaultRowProvenance(@Reference Services services) {
         this.services = services;
+        this.search = services.lazy(RowSearch.class);
+        this.buckets = services.lazy(BucketQueues.class);
     }
 
     @Override
     public RowExplanation explainLine(Caller caller, FileLine line) {
-        return new RowExplainer(new ServiceContext(services, caller))
+        return new RowExplainer(new ServiceContext(services, caller), buckets)
                 .explain(RowLocation.of(caller.workspace(), line.file().path(), line.line()));
     }
 
@@ -37,7 +44,8 @@ public final class DefaultRowProvenance implements RowProvenance {
     public RowExplanation explainRow(Caller caller, OutputRowQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         RunRecord run = new PastRuns(context).require(query.id());
-        return new OutputRow(context, run, query.output(), query.row()).explain();
+        return new OutputRow(context, run, query.output(), query.row())
+                .explain(new RowExplainer(context, buckets));
     }
 
     @Override
@@ -55,6 +63,7 @@ public final class DefaultRowProvenance implements RowProvenance {
         // An earlier run may have read the row.
         context.files().require(FileKind.ROWS, FileKind.QUARANTINE, FileKind.DAGS);
         // The search is a run of that herd, so the Barn requires permission to start one.
-        return new MissingRowSearch(context, run, query.output()).find(query.key());
+        return new MissingRowSearch(context, search, buckets, run, query.output())
+                .find(query.key());
     }
 }

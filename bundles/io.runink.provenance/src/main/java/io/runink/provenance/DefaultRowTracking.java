@@ -5,10 +5,12 @@ import io.runink.api.run.RunRecord;
 import io.runink.provenance.row.IndexedRunTracker;
 import io.runink.provenance.row.ProducingRun;
 import io.runink.service.Caller;
+import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.RowTracking;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -18,10 +20,12 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultRowTracking implements RowTracking {
 
     private final Services services;
+    private final Supplier<ErasureLog> erasures;
 
     @Activate
     public DefaultRowTracking(@Reference Services services) {
         this.services = services;
+        this.erasures = services.lazy(ErasureLog.class);
     }
 
     @Override
@@ -31,6 +35,6 @@ public final class DefaultRowTracking implements RowTracking {
 
     @Override
     public RunTracker track(Caller caller, RunRecord run, Dag dag) {
-        return new IndexedRunTracker(new ServiceContext(services, caller), run, dag);
+        return new IndexedRunTracker(new ServiceContext(services, caller), erasures, run, dag);
     }
 }

@@ -6,31 +6,38 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.api.run.Runs;
 import io.runink.quarantine.queue.LaterRuns;
 import io.runink.quarantine.queue.QuarantineCounter;
 import io.runink.quarantine.queue.QueueIndex;
 import io.runink.quarantine.queue.QueuePage;
+import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RowDiscard;
 import io.runink.quarantine.queue.RowSelection;
 import io.runink.quarantine.replay.ForwardedRepair;
 import io.runink.quarantine.replay.KeySearch;
 import io.runink.quarantine.replay.KeyedQueue;
+import io.runink.quarantine.replay.RepairTarget;
 import io.runink.quarantine.replay.ReplayDryRun;
 import io.runink.quarantine.replay.ReplayPlan;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.registry.DagRegistry;
+import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunResult;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.forward.Forwarder;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -40,12 +47,23 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultQuarantineService implements QuarantineService, KeyTracking {
 
     private final Services services;
+    private final QueueStorage storage;
+    private final Supplier<Runs> platformRuns;
+    private final Supplier<RunCatalog> catalog;
+    private final Supplier<DagRegistry> registry;
+    private final Supplier<Forwarder> forwarder;
 
-    private final QueueIndex queues = new QueueIndex();
+    private final QueueIndex queues;
 
     @Activate
     public DefaultQuarantineService(@Reference Services services) {
         this.services = services;
+        this.storage = new QueueStorage(services);
+        this.platformRuns = services.lazy(Runs.class);
+        this.catalog = services.lazy(RunCatalog.class);
+        this.registry = services.lazy(DagRegistry.class);
+        this.forwarder = services.lazy(Forwarder.class);
+        this.queues = new QueueIndex(catalog);
     }
 
     @Override
@@ -61,8 +79,8 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     private QuarantineCounter counter(Caller caller, SummaryQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         context.files().require(FileKind.QUARANTINE);
-        return new QuarantineCounter(
-                context, query, new LaterRuns(context, queues.update(context)));
+        queues.update(context);
+        return new QuarantineCounter(context, storage, query, laterRuns(context));
     }
 
     @Override
@@ -73,7 +91,8 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
                     "count rejected rows with 'runi quarantine list'");
         }
         ServiceContext context = new ServiceContext(services, caller);
-        RejectingRun run = RejectingRun.of(context, new PastRuns(context).require(query.run()));
+        RejectingRun run =
+                RejectingRun.of(context, storage, new PastRuns(context).require(query.run()));
         Set<Long> lasting = Set.of();
         queues.update(context);
         try {
@@ -82,17 +101,18 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
             // A worker cannot decrypt corrections.
             caller.listener().warn(e.problems());
         }
-        return new QueuePage(run, query, new LaterRuns(context, queues), lasting).read();
+        return new QueuePage(run, query, laterRuns(context), lasting).read();
     }
 
     @Override
     public WithdrawResult withdraw(Caller caller, WithdrawRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
-        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        Optional<ForwardedRepair> forwarded = forwarded(context);
         if (forwarded.isPresent()) {
             return forwarded.get().withdraw(request);
         }
-        RejectingRun run = RejectingRun.of(context, new PastRuns(context).require(request.run()));
+        RejectingRun run =
+                RejectingRun.of(context, storage, new PastRuns(context).require(request.run()));
         context.require(Action.RUN_RELEASE, run.run().herd());
         context.files().require(FileKind.QUARANTINE);
         return new RowDiscard(run)
@@ -103,17 +123,17 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     public Search begin(RunRecord run, Set<String> local, Consumer<Problem> warnings) {
         ServiceContext context =
                 new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
-        return new KeySearch(context, queues, run, local, warnings);
+        return new KeySearch(context, storage, queues, run, local, warnings);
     }
 
     private ReplayPlan plan(ServiceContext context, RepairRequest request) {
-        return new ReplayPlan(context, request, queues);
+        return new ReplayPlan(context, target(context), request, queues);
     }
 
     @Override
     public FixResult fix(Caller caller, RepairRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
-        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        Optional<ForwardedRepair> forwarded = forwarded(context);
         if (forwarded.isPresent()) {
             return forwarded.get().fix(request);
         }
@@ -123,7 +143,7 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     @Override
     public ReplayResult replay(Caller caller, ReplayRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
-        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        Optional<ForwardedRepair> forwarded = forwarded(context);
         if (forwarded.isPresent()) {
             return forwarded.get().replay(request);
         }
@@ -136,7 +156,7 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
     @Override
     public SubmittedReplay submitReplay(Caller caller, ReplayRequest request) {
         ServiceContext context = new ServiceContext(services, caller);
-        Optional<ForwardedRepair> forwarded = ForwardedRepair.ifRequired(context);
+        Optional<ForwardedRepair> forwarded = forwarded(context);
         if (forwarded.isPresent()) {
             return forwarded.get().submit(request);
         }
@@ -151,15 +171,28 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
         ServiceContext context = new ServiceContext(services, caller);
         RunRecord run = new PastRuns(context).require(request.run());
         context.require(Action.RUN_RELEASE, run.herd());
-        return new RowDiscard(RejectingRun.of(context, run))
+        return new RowDiscard(RejectingRun.of(context, storage, run))
                 .selected(
-                        RowSelection.of(request.filter(), RejectingRun.of(context, run), queues),
+                        RowSelection.of(
+                                request.filter(), RejectingRun.of(context, storage, run), queues),
                         request.reason());
     }
 
     @Override
     public DiscardResult discardErased(Caller caller, ErasedRows rows) {
-        return new RowDiscard(RejectingRun.of(new ServiceContext(services, caller), rows.run()))
-                .erased(rows.rows());
+        ServiceContext context = new ServiceContext(services, caller);
+        return new RowDiscard(RejectingRun.of(context, storage, rows.run())).erased(rows.rows());
+    }
+
+    private LaterRuns laterRuns(ServiceContext context) {
+        return new LaterRuns(context, queues, platformRuns.get(), catalog.get());
+    }
+
+    private RepairTarget target(ServiceContext context) {
+        return new RepairTarget(context, storage, registry);
+    }
+
+    private Optional<ForwardedRepair> forwarded(ServiceContext context) {
+        return ForwardedRepair.ifRequired(context, target(context), forwarder.get());
     }
 }

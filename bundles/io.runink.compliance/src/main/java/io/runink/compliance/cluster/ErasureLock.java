@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
@@ -42,13 +43,17 @@ public final class ErasureLock implements NodeResponder {
      *
      * @param action receives a fence, which throws if another node has taken over the lock
      */
-    public static <T> T holding(ServiceContext context, Function<Runnable, T> action) {
+    public static <T> T holding(
+            ServiceContext context, Supplier<NodeLink> link, Function<Runnable, T> action) {
         synchronized (LOCAL) {
-            return context.replica().active() ? inCluster(context, action) : action.apply(() -> {});
+            return context.replica().active()
+                    ? inCluster(context, link, action)
+                    : action.apply(() -> {});
         }
     }
 
-    private static <T> T inCluster(ServiceContext context, Function<Runnable, T> action) {
+    private static <T> T inCluster(
+            ServiceContext context, Supplier<NodeLink> link, Function<Runnable, T> action) {
         Barn barn = context.platformBarn();
         String own = barn.node() + " " + UUID.randomUUID();
         held = own;
@@ -57,7 +62,7 @@ public final class ErasureLock implements NodeResponder {
                     barn,
                     KEY,
                     seen -> {
-                        if (seen != null && !isAbandoned(context, seen)) {
+                        if (seen != null && !isAbandoned(context, link, seen)) {
                             throw taken(seen);
                         }
                         return own;
@@ -78,12 +83,13 @@ public final class ErasureLock implements NodeResponder {
         }
     }
 
-    private static boolean isAbandoned(ServiceContext context, String lock) {
+    private static boolean isAbandoned(
+            ServiceContext context, Supplier<NodeLink> link, String lock) {
         Barn barn = context.platformBarn();
         NodeState holder = barn.image().nodes().get(node(lock));
         boolean lost = holder == null || holder.status() == NodeState.Status.LOST;
         return node(lock).equals(barn.node())
-                || context.need(NodeLink.class)
+                || link.get()
                         .ask(node(lock), TOPIC, new byte[0])
                         .thenApply(it -> !new String(it, StandardCharsets.UTF_8).equals(lock))
                         .orTimeout(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS)

@@ -4,6 +4,7 @@ import io.runink.api.barn.Barn;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.run.SlicePool;
+import io.runink.compliance.dependency.ApprovalServices;
 import io.runink.json.Json;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.servicekit.context.ServiceContext;
@@ -38,13 +39,14 @@ public final class SliceErasure implements NodeResponder {
      *
      * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
      */
-    public static List<String> erase(ServiceContext context, String herd) {
+    public static List<String> erase(
+            ServiceContext context, ApprovalServices approval, String herd) {
         Barn barn = context.platformBarn();
-        requireRetired(context.need(SlicePool.class).retire(herd), herd);
+        requireRetired(approval.slices().get().retire(herd), herd);
         if (barn.alone()) {
             return List.of();
         }
-        NodeLink link = context.need(NodeLink.class);
+        NodeLink link = approval.link().get();
         List<String> silent = new ArrayList<>();
         for (String node : link.others()) {
             try {

@@ -78,7 +78,7 @@ record BucketRows(RejectedRows rows, String herd) {
         if (edits.isEmpty()) {
             return 0;
         }
-        BucketQueues queues = context.need(BucketQueues.class);
+        BucketQueues queues = rows.queues().buckets().get();
         try {
             // Erasing the home's copy resolves the rows.
             Path _ = queues.retain(context.caller(), run);
@@ -88,7 +88,9 @@ record BucketRows(RejectedRows rows, String herd) {
             }
             // The rows' numbers are unknown, and restoring the missing files would allow a replay.
             var all = new QuarantineService.RowFilter("", "");
-            context.need(QuarantineService.class)
+            rows.queues()
+                    .quarantine()
+                    .get()
                     .discard(
                             context.caller(),
                             new QuarantineService.DiscardRequest(
@@ -107,7 +109,7 @@ record BucketRows(RejectedRows rows, String herd) {
             String pattern = queue.getKey().pattern();
             try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
                 var download = new BucketQueues.Download(queue.getValue(), pattern, scratch.path());
-                var copies = context.need(BucketQueues.class).download(context.caller(), download);
+                var copies = rows.queues().buckets().get().download(context.caller(), download);
                 if (copies.versions()) {
                     gaps.put(shown(pattern), VERSIONS);
                 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Finds the rows to which a replay has given the person's key. Their source has another key, and
@@ -34,7 +35,12 @@ import java.util.Set;
  *
  * @param unsearched receives the outputs whose keys remain unknown, with the reasons
  */
-record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String> unsearched) {
+record CorrectedKeys(
+        ServiceContext context,
+        Supplier<RowTracking> tracking,
+        Supplier<Sealer> sealer,
+        SubjectKey key,
+        Map<String, String> unsearched) {
 
     /**
      * Returns the positions of those rows in a source; none unless the run is a replay.
@@ -81,7 +87,7 @@ record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String>
         }
         try {
             byte[] json =
-                    context.need(Sealer.class)
+                    sealer.get()
                             .unseal(
                                     RepairedSources.place(replay.run()),
                                     Files.readString(file, StandardCharsets.US_ASCII));
@@ -121,7 +127,7 @@ record CorrectedKeys(ServiceContext context, SubjectKey key, Map<String, String>
                     && by.remains(context, sink)
                     && OutputColumns.of(context, by, sink).keys(key, by.dag()).isEmpty()) {
                 List<Path> written =
-                        context.need(RowTracking.class)
+                        tracking.get()
                                 .track(context.caller(), by.run(), by.dag())
                                 .files(sink.name());
                 written.forEach(it -> unsearched.put(DatasetName.of(it).uri(), why));

@@ -1,8 +1,6 @@
 package io.runink.compliance.erasure;
 
 import io.runink.api.contract.Contract;
-import io.runink.api.contract.Field;
-import io.runink.api.dag.Node;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.NodeLink;
@@ -10,7 +8,10 @@ import io.runink.compliance.cluster.OutputErasure;
 import io.runink.compliance.cluster.ReplicatedFiles;
 import io.runink.compliance.cluster.SliceErasure;
 import io.runink.compliance.cluster.TextErasure;
-import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.dependency.ApprovalServices;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.QueueServices;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
@@ -52,10 +53,10 @@ final class Eraser {
     private static final List<String> TESTS = List.of("golden");
     private static final List<String> WORKSPACE = List.of("golden", "reports", "target");
 
-    /** The largest supported golden file. */
-    private static final int GOLDEN_ROWS_MAX = 100_000;
-
     private final ServiceContext context;
+    private final DatasetServices datasets;
+    private final QueueServices queues;
+    private final ApprovalServices approval;
     private final ErasureLog erasures;
     private final VisiblePipelines all;
     private final SubjectKey key;
@@ -78,17 +79,23 @@ final class Eraser {
      */
     Eraser(
             ServiceContext context,
+            DatasetServices datasets,
+            QueueServices queues,
+            ApprovalServices approval,
             VisiblePipelines all,
             SubjectKey key,
             Erasure erasure,
             Runnable fence) {
         this.fence = fence;
         this.context = context;
-        this.erasures = context.need(ErasureLog.class);
+        this.datasets = datasets;
+        this.queues = queues;
+        this.approval = approval;
+        this.erasures = datasets.erasures().get();
         this.all = all;
         this.key = key;
-        this.keySearch = new KeySearch(context, key);
-        this.files = new OutputFiles(context);
+        this.keySearch = new KeySearch(context, datasets.search(), key);
+        this.files = new OutputFiles(context, datasets.removal());
         this.erasure = erasure;
     }
 
@@ -102,20 +109,22 @@ final class Eraser {
         try {
             // An interrupted attempt may have left staged copies.
             commit();
-            SubjectValueSearch search = new SubjectValueSearch(context, key, all.readers());
+            SubjectValueSearch search =
+                    new SubjectValueSearch(context, datasets, key, all.readers());
             PersonalValues words = search.words();
-            unchanged.addAll(new TextGaps(context, all, key).ofApproval());
+            unchanged.addAll(new TextGaps(context, datasets, all, key).ofApproval());
             SubjectRows rows = find();
             // This comes first, because only the rows show which runs have read the person.
             deleted(
                     new PrintedOutput(context, all)
-                            .eraseUnsearchable(erasure.herd(), rows.locations()));
+                            .eraseUnsearchable(
+                                    erasure.herd(), rows.locations(), datasets.erasures()));
             Set<RowSearch.Found> positions = new HashSet<>(rows.positions());
             for (int i = 0; i < ROUNDS_MAX && outputs(rows, words); i++) {
                 rows = find();
                 positions.addAll(rows.positions());
             }
-            RejectedRows rejected = new RejectedRows(context, search, positions, all);
+            RejectedRows rejected = new RejectedRows(context, queues, search, positions, all);
             rejected.run(erasure.herd(), unchanged).forEach(this::deleted);
             goldens(words, search);
             texts(words);
@@ -153,7 +162,7 @@ final class Eraser {
         SubjectRows rows = tables.into(find());
         unreached.addAll(rows.gaps().unreached(erasure.left()));
         // After the last search, whose slices have also read the rows.
-        for (String node : SliceErasure.erase(context, erasure.herd())) {
+        for (String node : SliceErasure.erase(context, approval, erasure.herd())) {
             String place = "slices on node " + node;
             unreached.add(place);
             unchanged.add(
@@ -178,6 +187,8 @@ final class Eraser {
     private SubjectRows find() {
         return new SubjectRows(
                         context,
+                        datasets,
+                        queues,
                         keySearch,
                         erasure.herd(),
                         all,
@@ -228,14 +239,14 @@ final class Eraser {
             if (!rows || Files.isSymbolicLink(file) || !(csv || hasRowsByLine(file))) {
                 continue;
             }
-            Set<Long> lines = new TreeSet<>(csv ? found(file) : Set.of());
+            Set<Long> lines = new TreeSet<>(csv ? keySearch.inGolden(file, all) : Set.of());
             Set<String> keys = search.keyColumns(name.replaceFirst("\\.[a-z]+$", ""));
             FilteredFileCopy copy = new FilteredFileCopy(file, csv);
             Set<Long> numbers =
                     copy.numbers((line, text) ->
                             lines.contains(line)
                                     || words.in(text)
-                                    || (!csv && RejectedRows.has(text, keys, search)));
+                                    || (!csv && search.inLine(text, keys)));
             if (!numbers.isEmpty()) {
                 Removal removal = copy.stage(erasure.id(), erasure.subject(), numbers);
                 // The file may have been rewritten since it was copied.
@@ -267,42 +278,6 @@ final class Eraser {
                     .filter(it -> it.endsWith("}") && !it.startsWith("["))
                     .isPresent();
         }
-    }
-
-    /**
-     * Returns the lines of a golden input that have the key, read as by the source of that name.
-     */
-    private Set<Long> found(Path golden) {
-        Set<Long> lines = new TreeSet<>();
-        for (PipelineRun by : all.list()) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
-                String uri = by.scheme(source) + "://" + golden;
-                Contract contract = by.contract(source);
-                if (!golden.endsWith(source.name() + ".csv") || !uri.startsWith("csv:")) {
-                    continue;
-                }
-                RowSearch.Source file =
-                        new RowSearch.Source(context.workspace().root(), source, uri);
-                for (Field field : key.columns(contract)) {
-                    RowSearch.Matches found =
-                            context.need(RowSearch.class)
-                                    .find(
-                                            context.caller(),
-                                            new RowSearch.Search(
-                                                    by.run().herd(),
-                                                    file,
-                                                    contract,
-                                                    field,
-                                                    key.value(),
-                                                    GOLDEN_ROWS_MAX));
-                    found.exact().forEach(it -> lines.add(it.line()));
-                    if (key.ignoresCase(field.name())) {
-                        found.otherCase().forEach(it -> lines.add(it.line()));
-                    }
-                }
-            }
-        }
-        return lines;
     }
 
     /** Overwrites the person's values in text files. */
@@ -347,7 +322,7 @@ final class Eraser {
         // A node with outdated copies would repeat what this node has done.
         List<String> behind = context.replica().confirm();
         boolean replicated = context.replica().active();
-        NodeLink link = context.need(NodeLink.class);
+        NodeLink link = approval.link().get();
         for (String node : link.others()) {
             String place = (replicated ? "logs" : "logs/runs") + " on node " + node;
             OptionalInt masked =
@@ -380,7 +355,8 @@ final class Eraser {
                 SubjectScope.declared(contract).forEach(it -> personal.add(it.name()));
                 for (String herd : List.of("", erasure.herd())) {
                     if (!personal.isEmpty()
-                            && context.need(ContractRegistry.class)
+                            && approval.contracts()
+                                    .get()
                                     .forgetValues(
                                             context.caller(),
                                             new ContractRegistry.ProfileColumns(

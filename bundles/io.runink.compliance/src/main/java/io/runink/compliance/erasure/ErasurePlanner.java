@@ -8,7 +8,10 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
-import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.LineageServices;
+import io.runink.compliance.dependency.QueueServices;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -24,7 +27,6 @@ import io.runink.service.compliance.PersonReport;
 import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
-import io.runink.service.provenance.ErasureLog;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.home.FileKind;
@@ -40,7 +42,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports where a person's data is, and how to erase it. */
-public record ErasurePlanner(ServiceContext context) {
+public record ErasurePlanner(
+        ServiceContext context,
+        LineageServices lineage,
+        DatasetServices datasets,
+        QueueServices queues,
+        Decisions decisions) {
 
     static SubjectKey key(String value, String column, VisiblePipelines all) {
         return SubjectKey.of(
@@ -63,7 +70,9 @@ public record ErasurePlanner(ServiceContext context) {
         SubjectRows rows =
                 new SubjectRows(
                                 context,
-                                new KeySearch(context, key),
+                                datasets,
+                                queues,
+                                new KeySearch(context, datasets.search(), key),
                                 herd,
                                 all,
                                 earlier(erasures(key)))
@@ -75,7 +84,7 @@ public record ErasurePlanner(ServiceContext context) {
     private String digest(SubjectKey key) {
         String column = key.column().isEmpty() ? "" : ColumnNames.fold(key.column()) + "=";
         String subjects = key.subjects().isEmpty() ? "" : new TreeSet<>(key.subjects()) + ":";
-        return Decisions.log(context).digest(subjects + column + key.value());
+        return decisions.log().digest(subjects + column + key.value());
     }
 
     /** Returns the positions that the person's rows had when the erasures were requested. */
@@ -90,7 +99,7 @@ public record ErasurePlanner(ServiceContext context) {
     /** Returns the stored erasure requests for the person. */
     private List<Erasure> erasures(SubjectKey key) {
         context.files().require(FileKind.ERASURES);
-        List<Erasure> all = context.need(ErasureLog.class).all();
+        List<Erasure> all = datasets.erasures().get().all();
         String subject = all.isEmpty() ? "" : digest(key);
         return all.stream().filter(it -> it.subject().equals(subject)).toList();
     }
@@ -98,13 +107,13 @@ public record ErasurePlanner(ServiceContext context) {
     /** Reports which datasets contain rows of the person. */
     public PersonReport find(PersonQuery query) {
         String value = requireKey(query.key());
-        VisiblePipelines all = VisiblePipelines.of(context, query.herd());
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, query.herd());
         SubjectKey key =
                 SubjectKinds.select(key(value, query.column(), all), query.subjects(), all);
         SubjectRows rows = rows(key, query.herd(), all);
         String subject = digest(key);
         List<PersonLocation> locations = rows.datasets().stream().map(Location::location).toList();
-        return new EvidenceSigner(context)
+        return new EvidenceSigner(decisions)
                 .sign(
                         "find",
                         evidence ->
@@ -148,10 +157,10 @@ public record ErasurePlanner(ServiceContext context) {
     }
 
     /** Plans the erasure, and stores a request for it if the query says so. */
-    public ErasurePlan plan(ErasureQuery query) {
+    public ErasurePlan plan(ErasureQuery query, ErasureRequests requests) {
         PersonQuery person = query.subject();
         String value = requireKey(person.key());
-        VisiblePipelines all = VisiblePipelines.of(context, person.herd());
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, person.herd());
         SubjectKey key =
                 SubjectKinds.select(key(value, person.column(), all), person.subjects(), all);
         SubjectRows rows = rows(key, person.herd(), all);
@@ -162,8 +171,7 @@ public record ErasurePlanner(ServiceContext context) {
         String subject = digest(key);
         String id =
                 query.request()
-                        ? new ErasureRequests(context)
-                                .request(all, person.herd(), key, kinds, subject, rows)
+                        ? requests.request(all, person.herd(), key, kinds, subject, rows)
                         : null;
         List<ErasureTarget> targets = rows.datasets().stream().map(it -> target(it, key)).toList();
         Map<String, Long> counts = new TreeMap<>();
@@ -171,7 +179,7 @@ public record ErasurePlanner(ServiceContext context) {
         targets.forEach(it -> counts.merge(it.state().text(), (long) it.rows(), Long::sum));
         List<String> steps =
                 steps(key, rows.datasets(), rows.conditions(), rows.found()::reloadedBy);
-        TextGaps text = new TextGaps(context, all, key);
+        TextGaps text = new TextGaps(context, datasets, all, key);
         Map<String, String> unsearched = unsearched(rows, text, query);
         Map<String, String> assumed = assumed(rows.datasets(), all);
         if (query.certify()) {
@@ -181,7 +189,7 @@ public record ErasurePlanner(ServiceContext context) {
                 counts.getOrDefault(TargetState.ERASABLE.text(), 0L) == 0
                         && rows.complete()
                         && unsearched.isEmpty();
-        return new EvidenceSigner(context)
+        return new EvidenceSigner(decisions)
                 .sign(
                         query.certify() ? "erased" : "erase",
                         evidence ->

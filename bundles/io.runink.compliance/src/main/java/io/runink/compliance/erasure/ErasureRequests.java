@@ -5,8 +5,11 @@ import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.log.DecisionLog;
-import io.runink.api.secret.SecretStore;
 import io.runink.compliance.cluster.ErasureLock;
+import io.runink.compliance.dependency.ApprovalServices;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.LineageServices;
+import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.compliance.report.Decisions;
@@ -41,20 +44,26 @@ import java.util.stream.Collectors;
  * vault stores the person's key. Both users need the right to write that secret, so the decision
  * log records both.
  */
-public record ErasureRequests(ServiceContext context) {
+public record ErasureRequests(
+        ServiceContext context,
+        LineageServices lineage,
+        DatasetServices datasets,
+        QueueServices queues,
+        ApprovalServices approval,
+        Decisions decisions) {
 
     private static final int ID_CHARS = 12;
 
     /** In a cluster, a newer request without a key may be one that another node is storing. */
     private static final Duration STORING = Duration.ofMinutes(10);
 
-    private ErasureLog erasures() {
-        return context.need(ErasureLog.class);
+    ErasureLog erasures() {
+        return datasets.erasures().get();
     }
 
     /** Returns a user's name as it appears in the decision log. */
     String digest(Principal who) {
-        DecisionLog log = Decisions.log(context);
+        DecisionLog log = decisions.log();
         return who.kind() == Principal.Kind.OWNER ? who.name() : log.digest(who.name());
     }
 
@@ -120,7 +129,7 @@ public record ErasureRequests(ServiceContext context) {
                                     subjects,
                                     String.join(",", kinds)));
             try {
-                context.need(SecretStore.class).put(context.who(), herd, HeldKey.name(id), held);
+                datasets.secrets().get().put(context.who(), herd, HeldKey.name(id), held);
             } catch (RuntimeException e) {
                 erasures().remove(id);
                 throw e;
@@ -167,7 +176,7 @@ public record ErasureRequests(ServiceContext context) {
     public ErasureList list(String herd) {
         context.files().require(FileKind.ERASURES);
         List<Erasure> all = erasures().all();
-        Suppressions suppressions = new Suppressions(context);
+        Suppressions suppressions = new Suppressions(this);
         return new ErasureList(
                 all.stream()
                         .filter(it -> herd.isEmpty() || it.herd().equals(herd))
@@ -223,7 +232,7 @@ public record ErasureRequests(ServiceContext context) {
     /** Rejects a request that has not been approved. Idempotent. */
     public RejectedErasure reject(String id) {
         context.require(Action.SECRET_WRITE, find(id).herd());
-        return ErasureLock.holding(context, _ -> rejected(id));
+        return ErasureLock.holding(context, approval.link(), _ -> rejected(id));
     }
 
     private RejectedErasure rejected(String id) {
@@ -245,13 +254,13 @@ public record ErasureRequests(ServiceContext context) {
     public ErasureCertificate approve(String id) {
         // A user who may not see the erasure must not take the lock.
         var _ = find(id);
-        return ErasureLock.holding(context, fence -> approved(id, fence));
+        return ErasureLock.holding(context, approval.link(), fence -> approved(id, fence));
     }
 
     private ErasureCertificate approved(String id, Runnable fence) {
         Erasure erasure = find(id);
         Set<String> before = ConcurrentRuns.completed(context.barn().image());
-        VisiblePipelines all = VisiblePipelines.of(context, erasure.herd());
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, erasure.herd());
         if (erasure.finished() != null && erasure.approved() == null) {
             throw ComplianceError.NO_ERASURE.exception(
                     "erasure '" + id + "' was rejected", "submit a new request with '--request'");
@@ -283,9 +292,18 @@ public record ErasureRequests(ServiceContext context) {
         SubjectKey key = ErasurePlanner.key(held.key(), held.column(), all);
         fence.run();
         Erasure approved = erasures().save(erasure.approved(own));
-        new Suppressions(context).add(approved, key.among(held.suppressed()), all);
+        new Suppressions(this).add(approved, key.among(held.suppressed()), all);
         Erasure done =
-                new Eraser(context, all, key.among(held.subjects()), approved, fence).run(before);
+                new Eraser(
+                                context,
+                                datasets,
+                                queues,
+                                approval,
+                                all,
+                                key.among(held.subjects()),
+                                approved,
+                                fence)
+                        .run(before);
         if (done.finished() != null) {
             deleteKey(done);
         }
@@ -305,7 +323,8 @@ public record ErasureRequests(ServiceContext context) {
 
     private HeldKey open(Erasure erasure) {
         byte[] held =
-                context.need(SecretStore.class)
+                datasets.secrets()
+                        .get()
                         .openFor(context.who(), erasure.herd(), HeldKey.name(erasure.id()));
         try {
             return Json.read(held, HeldKey.class);
@@ -352,7 +371,7 @@ public record ErasureRequests(ServiceContext context) {
                                         it.why(),
                                         it.condition()))
                         .toList();
-        return new EvidenceSigner(context)
+        return new EvidenceSigner(decisions)
                 .sign(
                         "erasure",
                         evidence ->

@@ -14,6 +14,7 @@ import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.preview.RowSearch;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
@@ -24,6 +25,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Searches the key columns of files for a person. Each dataset is searched once for all its
@@ -34,7 +37,11 @@ final class KeySearch {
     /** A value that matches more rows does not identify one person. */
     static final int ROWS_MAX = 10_000;
 
+    /** The largest supported golden file. */
+    private static final int GOLDEN_ROWS_MAX = 100_000;
+
     private final ServiceContext context;
+    private final Supplier<RowSearch> rowSearch;
     private final SubjectKey key;
     private final Map<Query, Result> known = new HashMap<>();
 
@@ -53,13 +60,15 @@ final class KeySearch {
             List<Field> keys,
             List<String> files) {}
 
-    KeySearch(ServiceContext context, SubjectKey key) {
+    KeySearch(ServiceContext context, Supplier<RowSearch> rowSearch, SubjectKey key) {
         this.context = context;
+        this.rowSearch = rowSearch;
         this.key = key;
     }
 
     private RowSearch.SourceState state(PipelineRun by, Node.Source source, String uri) {
-        return context.need(RowSearch.class)
+        return rowSearch
+                .get()
                 .state(context.caller(), new RowSearch.Source(by.workspace(context), source, uri));
     }
 
@@ -108,7 +117,7 @@ final class KeySearch {
                                         ROWS_MAX);
                         try {
                             add(
-                                    context.need(RowSearch.class).find(context.caller(), search),
+                                    rowSearch.get().find(context.caller(), search),
                                     source,
                                     column,
                                     result);
@@ -234,5 +243,42 @@ final class KeySearch {
 
     SubjectKey key() {
         return key;
+    }
+
+    /**
+     * Returns the lines of a golden input that have the key, read as by the source of that name.
+     */
+    Set<Long> inGolden(Path golden, VisiblePipelines all) {
+        Set<Long> lines = new TreeSet<>();
+        for (PipelineRun by : all.list()) {
+            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+                String uri = by.scheme(source) + "://" + golden;
+                Contract contract = by.contract(source);
+                if (!golden.endsWith(source.name() + ".csv") || !uri.startsWith("csv:")) {
+                    continue;
+                }
+                RowSearch.Source file =
+                        new RowSearch.Source(context.workspace().root(), source, uri);
+                for (Field field : key.columns(contract)) {
+                    RowSearch.Matches found =
+                            rowSearch
+                                    .get()
+                                    .find(
+                                            context.caller(),
+                                            new RowSearch.Search(
+                                                    by.run().herd(),
+                                                    file,
+                                                    contract,
+                                                    field,
+                                                    key.value(),
+                                                    GOLDEN_ROWS_MAX));
+                    found.exact().forEach(it -> lines.add(it.line()));
+                    if (key.ignoresCase(field.name())) {
+                        found.otherCase().forEach(it -> lines.add(it.line()));
+                    }
+                }
+            }
+        }
+        return lines;
     }
 }

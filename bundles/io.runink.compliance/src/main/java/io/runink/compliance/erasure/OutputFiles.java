@@ -4,7 +4,7 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
-import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Stages copies of output files without the rows of a person. */
@@ -31,10 +32,12 @@ final class OutputFiles {
     private static final String PARQUET = "parquet";
 
     private final ServiceContext context;
+    private final Supplier<RowRemoval> removal;
     private final Map<DatasetName, String> failures = new HashMap<>();
 
-    OutputFiles(ServiceContext context) {
+    OutputFiles(ServiceContext context, Supplier<RowRemoval> removal) {
         this.context = context;
+        this.removal = removal;
     }
 
     /** Returns why a file could not be copied; empty if that was not tried, or succeeded. */
@@ -109,7 +112,7 @@ final class OutputFiles {
                             erasure.subject(),
                             location.numbers(),
                             to ->
-                                    context.need(RowRemoval.class)
+                                    removal.get()
                                             .copy(
                                                     context.caller(),
                                                     new RowRemoval.Copy(

@@ -12,6 +12,7 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.provenance.Erasure;
+import io.runink.service.provenance.ErasureLog;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -71,11 +73,12 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
      * Overwrites the output of the runs that wrote rows of the person from an input that has since
      * changed. The exposure is only possible, so the herd's policy must require this.
      */
-    Erasure.Deleted eraseUnsearchable(String herd, List<SubjectRows.Location> locations)
+    Erasure.Deleted eraseUnsearchable(
+            String herd, List<SubjectLocations.Location> locations, Supplier<ErasureLog> erasures)
             throws IOException {
-        RunInputs inputs = RunInputs.of(context, pipelines.versions(), List.of());
+        RunInputs inputs = RunInputs.of(context, erasures, pipelines.versions(), List.of());
         int lines = 0;
-        for (SubjectRows.Location location : locations) {
+        for (SubjectLocations.Location location : locations) {
             PipelineRun by = location.by();
             if (by != null
                     && location.held().isEmpty()

@@ -2,7 +2,6 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.access.Action;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.node.NodeLink;
 import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.plan.RowReplay;
@@ -11,6 +10,7 @@ import io.runink.api.run.RunReport;
 import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.cluster.ErasureResponder;
 import io.runink.compliance.cluster.ReplicatedFiles;
+import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
@@ -21,7 +21,6 @@ import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
-import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
@@ -31,7 +30,6 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +44,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RejectedRows(
         ServiceContext context,
+        QueueServices queues,
         SubjectValueSearch search,
         Set<RowSearch.Found> positions,
         RunKeys inherited,
@@ -66,10 +66,17 @@ record RejectedRows(
 
     RejectedRows(
             ServiceContext context,
+            QueueServices queues,
             SubjectValueSearch search,
             Set<RowSearch.Found> positions,
             VisiblePipelines all) {
-        this(context, search, positions, all.keys(context), new LegalHolds(context, all.list()));
+        this(
+                context,
+                queues,
+                search,
+                positions,
+                all.keys(context),
+                new LegalHolds(context, all.list()));
     }
 
     /** Erases the rows in the queues of a herd, and adds the buckets that fail to a list. */
@@ -115,7 +122,8 @@ record RejectedRows(
             deleted.add(new Erasure.Deleted("rejected", written.toString(), fresh));
         }
         if (!blank.rows().isEmpty()) {
-            context.need(QuarantineService.class)
+            queues.quarantine()
+                    .get()
                     .discardErased(
                             context.caller(), new QuarantineService.ErasedRows(run, blank.rows()));
         }
@@ -146,7 +154,7 @@ record RejectedRows(
     /** Deletes the corrections that a node has imported after it had missed an erasure. */
     private void missedCorrections(HerdRuns runs) throws IOException {
         List<RunRecord> replays = replays(context);
-        for (Erasure erasure : context.need(ErasureLog.class).all()) {
+        for (Erasure erasure : queues.erasures().get().all()) {
             Instant end = Objects.requireNonNullElse(erasure.finished(), Instant.MIN);
             List<RunRecord> earlier =
                     replays.stream().filter(it -> it.started().isBefore(end)).toList();
@@ -191,18 +199,17 @@ record RejectedRows(
     }
 
     /** The runs of a herd, or of all herds that the caller may read if it is empty. */
-    record HerdRuns(ServiceContext context, String herd, Map<String, RunRecord> records)
+    record HerdRuns(
+            ServiceContext context,
+            Supplier<RunCatalog> catalog,
+            String herd,
+            Map<String, RunRecord> records)
             implements ClusterSearch.LocalRuns {
 
         /** Not limited by policies, which would make the run of another herd look unrecorded. */
         @Nullable RunRecord find(String id) {
             return records.computeIfAbsent(
-                    id,
-                    _ ->
-                            context.need(RunCatalog.class)
-                                    .recorded(Set.of(id))
-                                    .findFirst()
-                                    .orElse(null));
+                    id, _ -> catalog.get().recorded(Set.of(id)).findFirst().orElse(null));
         }
 
         @Override
@@ -230,7 +237,11 @@ record RejectedRows(
     }
 
     HerdRuns runs(String herd) {
-        return new HerdRuns(context, herd, new HashMap<>(context.platformBarn().image().runs()));
+        return new HerdRuns(
+                context,
+                queues.catalog(),
+                herd,
+                new HashMap<>(context.platformBarn().image().runs()));
     }
 
     /**
@@ -245,7 +256,7 @@ record RejectedRows(
             return;
         }
         Path home = context.kernel().home();
-        ClusterSearch nodes = new ClusterSearch(context.need(NodeLink.class), home, gaps);
+        ClusterSearch nodes = new ClusterSearch(queues.link().get(), home, gaps);
         HerdRuns runs = runs(herd);
         if (context.replica().active()) {
             missedCorrections(runs);
@@ -280,17 +291,17 @@ record RejectedRows(
             Map<String, String> unsearched)
             throws IOException {
         Path folder = FileKind.QUARANTINE.in(context.kernel().home());
-        Map<String, Path> queues = new TreeMap<>();
+        Map<String, Path> files = new TreeMap<>();
         for (PipelineRun by : searched) {
             Path written = queue(by.run());
             if (written != null && Files.isRegularFile(written) && EarlierRuns.personal(by.dag())) {
-                queues.put(by.run().run(), written);
+                files.put(by.run().run(), written);
             }
         }
-        ErasureResponder.runs(folder).forEach(it -> queues.put(it, folder.resolve(it + ENDING)));
+        ErasureResponder.runs(folder).forEach(it -> files.put(it, folder.resolve(it + ENDING)));
         new BucketRows(this, herd).find(locations, unsearched);
         HerdRuns runs = runs(herd);
-        for (Map.Entry<String, Path> queue : queues.entrySet()) {
+        for (Map.Entry<String, Path> queue : files.entrySet()) {
             RunRecord run = runs.find(queue.getKey());
             String dataset = DatasetName.of(queue.getValue()).uri();
             if (run == null) {
@@ -381,16 +392,5 @@ record RejectedRows(
                                 && it.file().path().equals(file.path())
                                 && it.file().bytes() == file.bytes()
                                 && it.file().changed().equals(file.changed()));
-    }
-
-    /** Returns whether a line of JSON has the key in one of the columns. */
-    static boolean has(String text, Set<String> keys, SubjectValueSearch search) {
-        try {
-            byte[] line = text.getBytes(StandardCharsets.ISO_8859_1);
-            JsonRow row = JsonRow.parse(line);
-            return search.has(row, keys) || search.has(row.member("record"), keys);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 }

@@ -7,7 +7,7 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.run.Bindings;
-import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;

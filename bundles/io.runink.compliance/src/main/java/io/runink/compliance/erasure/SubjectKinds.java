@@ -51,7 +51,7 @@ final class SubjectKinds {
         for (String kind : kinds) {
             Set<DatasetName> datasets =
                     search.apply(key.among(kind)).datasets().stream()
-                            .map(SubjectRows.Location::dataset)
+                            .map(SubjectLocations.Location::dataset)
                             .collect(Collectors.toSet());
             byKind.put(kind, datasets);
             found.addAll(datasets);

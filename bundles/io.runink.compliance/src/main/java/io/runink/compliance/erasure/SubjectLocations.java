@@ -5,13 +5,14 @@ import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.InputFile;
 import io.runink.api.run.RunReport;
-import io.runink.compliance.erasure.SubjectRows.Location;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.compliance.PersonReport.LocationKind;
+import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking.TrackedRow;
 import io.runink.servicekit.context.ServiceContext;
@@ -33,9 +34,59 @@ import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the locations of a person's rows, which several searches may report repeatedly. */
 final class SubjectLocations {
+
+    /**
+     * Rows of the person in one dataset.
+     *
+     * @param key the columns that were searched; empty if the rows were traced
+     * @param by the run that wrote them; null for a source
+     * @param node the sink or dead-letter queue
+     * @param renewed whether the next run of the pipeline replaces the dataset
+     * @param lines those that are known; a row that was combined with others may have none
+     * @param numbers of the rows in the file, from 0; empty if single rows cannot be removed
+     * @param found the SHA-256 digests of the file during the search
+     * @param held the reason for a legal hold; empty for none
+     * @param clear the unmasked personal columns
+     */
+    record Location(
+            DatasetName dataset,
+            String key,
+            @Nullable PipelineRun by,
+            @Nullable Node node,
+            boolean rejected,
+            boolean renewed,
+            int rows,
+            List<Long> lines,
+            Set<Long> numbers,
+            Set<String> found,
+            String held,
+            List<String> clear) {
+
+        /** Returns whether the rows were counted in a table that a pipeline writes. */
+        boolean searchedTable() {
+            return by != null && !key.isEmpty();
+        }
+
+        PersonLocation location() {
+            return new PersonLocation(
+                    dataset.uri(),
+                    key,
+                    rejected
+                            ? LocationKind.REJECTED
+                            : by == null ? LocationKind.SOURCE : LocationKind.OUTPUT,
+                    rows,
+                    lines,
+                    by == null ? null : by.run().scenario(),
+                    by == null ? null : by.run().run(),
+                    held,
+                    clear,
+                    dataset);
+        }
+    }
 
     private final ServiceContext context;
 

@@ -6,6 +6,9 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.cluster.ClusterSearch;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.QueueServices;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
@@ -14,8 +17,6 @@ import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.compliance.PersonReport.LocationKind;
-import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking;
 import io.runink.service.provenance.RowTracking.TrackedRow;
@@ -36,7 +37,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows of a person. Code in slices searches the key columns; the positions of the matches
@@ -44,58 +44,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubjectRows {
 
-    /**
-     * Rows of the person in one dataset.
-     *
-     * @param key the columns that were searched; empty if the rows were traced
-     * @param by the run that wrote them; null for a source
-     * @param node the sink or dead-letter queue
-     * @param renewed whether the next run of the pipeline replaces the dataset
-     * @param lines those that are known; a row that was combined with others may have none
-     * @param numbers of the rows in the file, from 0; empty if single rows cannot be removed
-     * @param found the SHA-256 digests of the file during the search
-     * @param held the reason for a legal hold; empty for none
-     * @param clear the unmasked personal columns
-     */
-    record Location(
-            DatasetName dataset,
-            String key,
-            @Nullable PipelineRun by,
-            @Nullable Node node,
-            boolean rejected,
-            boolean renewed,
-            int rows,
-            List<Long> lines,
-            Set<Long> numbers,
-            Set<String> found,
-            String held,
-            List<String> clear) {
-
-        /** Returns whether the rows were counted in a table that a pipeline writes. */
-        boolean searchedTable() {
-            return by != null && !key.isEmpty();
-        }
-
-        PersonLocation location() {
-            return new PersonLocation(
-                    dataset.uri(),
-                    key,
-                    rejected
-                            ? LocationKind.REJECTED
-                            : by == null ? LocationKind.SOURCE : LocationKind.OUTPUT,
-                    rows,
-                    lines,
-                    by == null ? null : by.run().scenario(),
-                    by == null ? null : by.run().run(),
-                    held,
-                    clear,
-                    dataset);
-        }
-    }
-
     private static final String JOINED = "it has the person's values in joined rows without a key";
 
     private final ServiceContext context;
+    private final DatasetServices datasets;
+    private final QueueServices queues;
     private final KeySearch search;
     private final SubjectValueSearch person;
     private final SubjectKey key;
@@ -121,17 +74,21 @@ final class SubjectRows {
 
     SubjectRows(
             ServiceContext context,
+            DatasetServices datasets,
+            QueueServices queues,
             KeySearch search,
             String herd,
             VisiblePipelines pipelines,
             Collection<RowSearch.Found> before) {
         this.context = context;
+        this.datasets = datasets;
+        this.queues = queues;
         this.search = search;
         this.key = search.key();
         this.herd = herd;
         this.pipelines = pipelines;
         this.last = pipelines.list();
-        this.person = new SubjectValueSearch(context, key, pipelines.versions());
+        this.person = new SubjectValueSearch(context, datasets, key, pipelines.versions());
         this.earlier = EarlierRuns.of(context, pipelines, key);
         this.labels = new HerdLabels(context, pipelines);
         this.locations = new SubjectLocations(context, pipelines);
@@ -181,7 +138,9 @@ final class SubjectRows {
     TableFindings searchTables(boolean delete) {
         List<PipelineRun> runs = earlier.chronological(pipelines);
         return new TableFindings(
-                new SubjectTables(context, key, runs).including(pipelines.others()).run(delete),
+                new SubjectTables(context, datasets, key, runs)
+                        .including(pipelines.others())
+                        .run(delete),
                 delete);
     }
 
@@ -201,11 +160,11 @@ final class SubjectRows {
         all.addAll(last);
         person.requireColumns(all, pipelines.missing().isEmpty());
         pipelines.herds().forEach(it -> context.require(Action.RUN_START, it));
-        var queues = new RejectedRows(context, person, positions, pipelines);
+        var rejected = new RejectedRows(context, queues, person, positions, pipelines);
         try {
-            queues.queryOtherNodes(herd, all, gaps);
+            rejected.queryOtherNodes(herd, all, gaps);
             List.of(gaps.nodes(), gaps.files()).forEach(unsearched::putAll);
-            RunInputs inputs = RunInputs.of(context, all, before);
+            RunInputs inputs = RunInputs.of(context, datasets.erasures(), all, before);
             positions.addAll(before);
             positions.addAll(sources.positions(all));
             for (PipelineRun pipeline : pipelines.inOrder()) {
@@ -219,13 +178,13 @@ final class SubjectRows {
             if (locations.all().isEmpty() && key.column().isEmpty()) {
                 all.forEach(it -> unsearched.putAll(search.inOtherColumns(it)));
             }
-            queues.find(herd, all, locations, unsearched);
+            rejected.find(herd, all, locations, unsearched);
             EarlierRuns.open(context, herd).forEach(unsearched::putIfAbsent);
             earlier.unsearched().forEach(unsearched::putIfAbsent);
             PersonalOutputs outputs = new PersonalOutputs(context, pipelines);
             outputs.afterSearching(all).unchecked().forEach(unsearched::putIfAbsent);
             new UnsearchedDatasets(context, key, unsearched, conditions).review(pipelines);
-            unsearched.putAll(new UndeclaredKeys(context, search).gaps(all));
+            unsearched.putAll(new UndeclaredKeys(context, datasets.tracking(), search).gaps(all));
         } catch (IOException e) {
             throw AtomicFile.unreadable("a file that may contain the person's rows", e);
         }
@@ -233,7 +192,8 @@ final class SubjectRows {
     }
 
     private void find(PipelineRun by, RunInputs inputs) throws IOException {
-        CorrectedKeys corrected = new CorrectedKeys(context, key, unsearched);
+        CorrectedKeys corrected =
+                new CorrectedKeys(context, datasets.tracking(), queues.sealer(), key, unsearched);
         Set<Node> opaque = new HashSet<>();
         List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
@@ -333,10 +293,7 @@ final class SubjectRows {
     private void follow(PipelineRun by, Node.Source source, Set<RowSearch.Found> found)
             throws IOException {
         Map<String, List<TrackedRow>> outputs = new TreeMap<>();
-        for (TrackedRow it :
-                context.need(RowTracking.class)
-                        .track(context.caller(), by.run(), by.dag())
-                        .of(source, found)) {
+        for (TrackedRow it : track(by).of(source, found)) {
             outputs.computeIfAbsent(it.output(), output -> new ArrayList<>()).add(it);
         }
         outputs.forEach((output, rows) -> {
@@ -358,8 +315,7 @@ final class SubjectRows {
             throws IOException {
         DatasetName dataset = by.dataset(context, sink);
         boolean remains = by.remains(context, sink);
-        RowTracking.RunTracker run =
-                context.need(RowTracking.class).track(context.caller(), by.run(), by.dag());
+        RowTracking.RunTracker run = track(by);
         List<Path> files = run.files(sink.name());
         if (remains && files.size() < run.present(sink.name())) {
             unsearched.put(
@@ -394,5 +350,9 @@ final class SubjectRows {
             }
             locations.written(by, sink, rows);
         }
+    }
+
+    private RowTracking.RunTracker track(PipelineRun by) {
+        return datasets.tracking().get().track(context.caller(), by.run(), by.dag());
     }
 }

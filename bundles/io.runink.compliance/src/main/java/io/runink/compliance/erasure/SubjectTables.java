@@ -12,8 +12,8 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plan.ErasureWork;
 import io.runink.api.plan.ErasureWork.Result;
 import io.runink.api.run.Bindings;
-import io.runink.api.secret.SecretStore;
 import io.runink.compliance.cluster.ErasureLock;
+import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.pipeline.KeyColumns;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
@@ -121,6 +121,7 @@ final class SubjectTables {
     private record Login(String herd, String scheme, String connection, Authority authority) {}
 
     private final ServiceContext context;
+    private final DatasetServices datasets;
     private final SubjectKey key;
     private final List<PipelineRun> runs;
     private final List<OtherSource> others = new ArrayList<>();
@@ -130,8 +131,13 @@ final class SubjectTables {
      *
      * @param runs oldest first
      */
-    SubjectTables(ServiceContext context, SubjectKey key, List<PipelineRun> runs) {
+    SubjectTables(
+            ServiceContext context,
+            DatasetServices datasets,
+            SubjectKey key,
+            List<PipelineRun> runs) {
         this.context = context;
+        this.datasets = datasets;
         this.key = key;
         this.runs = runs;
     }
@@ -326,12 +332,12 @@ final class SubjectTables {
         synchronized (ErasureLock.LOCAL) {
             byte[] value = key.value().getBytes(StandardCharsets.UTF_8);
             try {
-                context.need(SecretStore.class).put(context.who(), tables.herd(), secret, value);
+                datasets.secrets().get().put(context.who(), tables.herd(), secret, value);
             } finally {
                 Arrays.fill(value, (byte) 0);
             }
             try {
-                return context.need(RowRemoval.class).erase(context.caller(), tables);
+                return datasets.removal().get().erase(context.caller(), tables);
             } finally {
                 context.barn().submit(new BarnCommand.RemoveSecret(tables.herd(), secret));
             }

@@ -9,6 +9,7 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.SubjectScope;
+import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -20,6 +21,7 @@ import io.runink.service.preview.RowSearch;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +37,8 @@ import java.util.stream.Stream;
  * Finds the values that identify a person in text: those of the person's personal columns that no
  * other person has.
  */
-record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineRun> all) {
+record SubjectValueSearch(
+        ServiceContext context, DatasetServices datasets, SubjectKey key, List<PipelineRun> all) {
 
     /** A Java string literal is limited to 65,535 bytes. */
     private static final int DIGESTS_MAX = 1_900;
@@ -186,6 +189,17 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
         return values.text(column).strip();
     }
 
+    /** Returns whether a line of JSON has the key in one of the columns. */
+    boolean inLine(String text, Set<String> keys) {
+        try {
+            byte[] line = text.getBytes(StandardCharsets.ISO_8859_1);
+            JsonRow row = JsonRow.parse(line);
+            return has(row, keys) || has(row.member("record"), keys);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /**
      * Files, and a pipeline that reads them.
      *
@@ -240,7 +254,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                     its.add(new SourceFormat(by, source));
                 }
                 if (!key.columns(contract).isEmpty()
-                        && new KeySearch(context, key).exists(by, source)) {
+                        && new KeySearch(context, datasets.search(), key).exists(by, source)) {
                     read.putIfAbsent(place, new Read(by, source, its));
                 }
             }
@@ -283,7 +297,7 @@ record SubjectValueSearch(ServiceContext context, SubjectKey key, List<PipelineR
                         format.options(),
                         true);
         try {
-            return context.need(RowScan.class).scan(context.caller(), scan).values();
+            return datasets.scan().get().scan(context.caller(), scan).values();
         } catch (RuninkException e) {
             String error = e.problems().getFirst().code();
             // The search for the key fails in the same way, and reports the source.

@@ -44,14 +44,16 @@ import java.util.stream.Collectors;
 public final class Suppressions {
 
     private final ServiceContext context;
+    private final Decisions decisions;
     private final ErasureRequests requests;
 
     /** The IDs of the erasures that have digests, by herd. */
     private final Map<String, Set<String>> active = new HashMap<>();
 
-    public Suppressions(ServiceContext context) {
-        this.context = context;
-        this.requests = new ErasureRequests(context);
+    public Suppressions(ErasureRequests requests) {
+        this.context = requests.context();
+        this.decisions = requests.decisions();
+        this.requests = requests;
     }
 
     /** Starts the suppression for an approved erasure. Idempotent. */
@@ -132,7 +134,7 @@ public final class Suppressions {
 
     /** Policies ignore the case of an address, so another spelling is not another user. */
     private String requester() {
-        return Decisions.log(context).digest(context.who().toString().toLowerCase(Locale.ROOT));
+        return decisions.log().digest(context.who().toString().toLowerCase(Locale.ROOT));
     }
 
     /** Stores a request, unless one already awaits approval. */
@@ -248,6 +250,7 @@ public final class Suppressions {
         context.require(Action.SECRET_WRITE, requests.find(id).herd());
         return ErasureLock.holding(
                 context,
+                requests.approval().link(),
                 _ -> {
                     action.accept(requests.find(id));
                     return requests.summary(requests.find(id), log().all(), this);
@@ -255,11 +258,11 @@ public final class Suppressions {
     }
 
     private ErasureLog log() {
-        return context.need(ErasureLog.class);
+        return requests.erasures();
     }
 
     private DigestKey key(String herd) {
-        return DigestKey.of(Decisions.log(context), herd);
+        return DigestKey.of(decisions.log(), herd);
     }
 
     private Path file(String herd) {

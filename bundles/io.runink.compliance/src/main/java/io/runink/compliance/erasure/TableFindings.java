@@ -2,7 +2,7 @@ package io.runink.compliance.erasure;
 
 import io.runink.api.dag.Node;
 import io.runink.api.plan.ErasureWork.Result;
-import io.runink.compliance.erasure.SubjectRows.Location;
+import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.erasure.SubjectTables.Table;
 import io.runink.spi.connector.ColumnNames;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.pipeline.AbsentColumns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
@@ -15,7 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The sources whose values an approval cannot erase from text. */
-record TextGaps(ServiceContext context, VisiblePipelines pipelines, SubjectKey key) {
+record TextGaps(
+        ServiceContext context,
+        DatasetServices datasets,
+        VisiblePipelines pipelines,
+        SubjectKey key) {
 
     /** Stored erasures identify these gaps by this text, so it must not be reworded. */
     private static final String AGAIN =
@@ -27,7 +32,7 @@ record TextGaps(ServiceContext context, VisiblePipelines pipelines, SubjectKey k
     }
 
     private Map<String, String> current(List<PipelineRun> some) {
-        return new AbsentColumns(context).in(some, it -> !key.excludes(it));
+        return new AbsentColumns(context, datasets).in(some, it -> !key.excludes(it));
     }
 
     List<Erasure.Left> ofApproval() {

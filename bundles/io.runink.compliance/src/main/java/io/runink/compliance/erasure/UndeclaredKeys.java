@@ -11,12 +11,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Examines the outputs that have a subject key of their source, although their own contract
  * declares another one. Their rows describe other persons too, so they are reported as gaps.
  */
-record UndeclaredKeys(ServiceContext context, KeySearch search) {
+record UndeclaredKeys(ServiceContext context, Supplier<RowTracking> tracking, KeySearch search) {
 
     /** Returns the outputs that may have the person's key in such a column, with the reasons. */
     Map<String, String> gaps(List<PipelineRun> runs) throws IOException {
@@ -53,8 +54,7 @@ record UndeclaredKeys(ServiceContext context, KeySearch search) {
             // Discarded output has no namespace.
             return !dataset.namespace().isEmpty();
         }
-        RowTracking.RunTracker run =
-                context.need(RowTracking.class).track(context.caller(), by.run(), by.dag());
+        RowTracking.RunTracker run = tracking.get().track(context.caller(), by.run(), by.dag());
         if (!by.remains(context, sink) || run.present(sink.name()) == 0) {
             return false;
         }

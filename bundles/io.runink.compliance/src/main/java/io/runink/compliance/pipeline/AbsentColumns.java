@@ -7,6 +7,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
+import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.service.preview.RowScan;
 import io.runink.service.run.RunFilter;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * Finds the personal columns that a source has lost. Earlier runs may have leaked their values, and
  * a search of text cannot obtain them anymore.
  */
-public record AbsentColumns(ServiceContext context) {
+public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
 
     private static final String COLUMNS_DIFFER = "RNK-SOURCE-003";
 
@@ -94,7 +95,9 @@ public record AbsentColumns(ServiceContext context) {
     /** Returns the URIs of the files that have changed since a run read them. */
     private List<String> changed(PipelineRun by, Node.Source source) {
         try {
-            List<Path> files = RunInputs.of(context, List.of(), List.of()).edited(by, source);
+            List<Path> files =
+                    RunInputs.of(context, datasets.erasures(), List.of(), List.of())
+                            .edited(by, source);
             return files.size() > FILES_MAX
                     ? List.of(by.uris(source))
                     : files.stream().map(it -> by.scheme(source) + "://" + it).toList();
@@ -119,7 +122,7 @@ public record AbsentColumns(ServiceContext context) {
                         true);
         List<String> seen;
         try {
-            seen = context.need(RowScan.class).scan(context.caller(), scan).values();
+            seen = datasets.scan().get().scan(context.caller(), scan).values();
         } catch (RuninkException e) {
             // Only the code is reported: the message may quote a file.
             return Optional.of("reading it failed with " + e.problems().getFirst().code());

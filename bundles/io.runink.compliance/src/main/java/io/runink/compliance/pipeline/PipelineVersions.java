@@ -18,20 +18,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Checks the versions of pipelines that have run against the lineage that this node has. */
 final class PipelineVersions {
 
     private final ServiceContext context;
+    private final Supplier<LineageIndex> index;
     private final List<PipelineRun> last;
     private final List<DataFlow> known;
 
     /** For each version, the flows that no later run has replaced. */
     private final Map<List<Object>, List<DataFlow>> remaining = new HashMap<>();
 
-    PipelineVersions(ServiceContext context, List<PipelineRun> last, List<DataFlow> known) {
+    PipelineVersions(
+            ServiceContext context,
+            Supplier<LineageIndex> index,
+            List<PipelineRun> last,
+            List<DataFlow> known) {
         this.context = context;
+        this.index = index;
         this.last = last;
         this.known = known;
         Map<String, List<DataFlow>> byRun =
@@ -90,7 +97,7 @@ final class PipelineVersions {
         }
         Map<String, String> uris =
                 by.ends().collect(Collectors.toMap(Node::name, it -> by.absolute(context, it)));
-        return context.need(LineageIndex.class).planned(by.run().herd(), by.dag(), uris).stream()
+        return index.get().planned(by.run().herd(), by.dag(), uris).stream()
                 .filter(it -> datasets.contains(it.to()))
                 .toList();
     }

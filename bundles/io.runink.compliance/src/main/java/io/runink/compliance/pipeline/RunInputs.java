@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -25,12 +26,20 @@ import java.util.stream.Collectors;
  * @param noted files for which an erasure request recorded the person's rows before they changed
  * @param produced outputs of pipelines with personal data, whose readers therefore have it too
  */
-public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<DatasetName> produced) {
+public record RunInputs(
+        ServiceContext context,
+        Supplier<ErasureLog> erasures,
+        Set<InputFile> noted,
+        Set<DatasetName> produced) {
 
     public static RunInputs of(
-            ServiceContext context, List<PipelineRun> all, Collection<RowSearch.Found> before) {
+            ServiceContext context,
+            Supplier<ErasureLog> erasures,
+            List<PipelineRun> all,
+            Collection<RowSearch.Found> before) {
         return new RunInputs(
                 context,
+                erasures,
                 before.stream().map(RowSearch.Found::file).collect(Collectors.toSet()),
                 all.stream()
                         .filter(it -> EarlierRuns.personal(it.dag()))
@@ -70,7 +79,7 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
         List<Path> edited = new ArrayList<>();
         for (InputFile file : files(by, source)) {
             Path path = Path.of(file.path());
-            if (Files.isRegularFile(path) && changed(file, path, context.need(ErasureLog.class))) {
+            if (Files.isRegularFile(path) && changed(file, path, erasures.get())) {
                 edited.add(path);
             }
         }
@@ -128,7 +137,7 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
             return Optional.of(List.of());
         }
         List<Path> changed = new ArrayList<>();
-        ErasureLog erasures = context.need(ErasureLog.class);
+        ErasureLog log = erasures.get();
         for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
             boolean persons = hasPersons(by, source);
             for (InputFile file : index.inputs(source.name())) {
@@ -136,7 +145,7 @@ public record RunInputs(ServiceContext context, Set<InputFile> noted, Set<Datase
                 InputFile then = SourceFormat.inPart(source, file);
                 if ((persons || isProduced(path))
                         && !noted.contains(then)
-                        && changed(file, path, erasures)) {
+                        && changed(file, path, log)) {
                     changed.add(path);
                 }
             }

@@ -5,7 +5,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
-import io.runink.service.lineage.LineageQueries;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
@@ -87,7 +87,8 @@ public record VisiblePipelines(
     }
 
     /** Returns the pipelines of a herd, or of all herds if it is empty. */
-    public static VisiblePipelines of(ServiceContext context, String herd) {
+    public static VisiblePipelines of(
+            ServiceContext context, LineageServices lineage, String herd) {
         PastRuns runs = new PastRuns(context);
         List<RunRecord> completed =
                 runs.completed().stream()
@@ -95,8 +96,7 @@ public record VisiblePipelines(
                         .toList();
         // The Barn lists all runs. Local lineage only has those that ran here or were fetched.
         List<RunRecord> versions = runs.fetchLatest(completed);
-        List<DataFlow> known =
-                context.need(LineageQueries.class).completed(context.caller()).flows();
+        List<DataFlow> known = lineage.queries().get().completed(context.caller()).flows();
         Map<String, List<DataFlow>> pipelines =
                 known.stream()
                         .filter(it -> herd.isEmpty() || it.herd().equals(herd))
@@ -120,7 +120,7 @@ public record VisiblePipelines(
         list.sort(
                 Comparator.comparing((PipelineRun it) -> it.run().started())
                         .thenComparing(it -> it.run().run()));
-        PipelineVersions others = new PipelineVersions(context, list, known);
+        PipelineVersions others = new PipelineVersions(context, lineage.index(), list, known);
         List<PipelineRun> earlier = new ArrayList<>();
         for (RunRecord run : versions) {
             if (!others.add(run, earlier)) {

@@ -5,6 +5,7 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * Reports who accessed the values of a column or was denied: who started pipelines that read it,
  * previewed its dataset, or reversed its mask.
  */
-public record ColumnAccessAudit(ServiceContext context) {
+public record ColumnAccessAudit(
+        ServiceContext context, LineageServices lineage, Decisions decisions) {
 
     /**
      * Groups equal accesses.
@@ -69,11 +71,11 @@ public record ColumnAccessAudit(ServiceContext context) {
         }
         Instant since = start(day);
         // First, because it fetches the lineage of runs on other nodes.
-        VisiblePipelines all = VisiblePipelines.of(context, "");
-        LineageQueries lineage = context.need(LineageQueries.class);
-        List<DataFlow> flows = lineage.completed(context.caller()).flows();
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, "");
+        LineageQueries queries = lineage.queries().get();
+        List<DataFlow> flows = queries.completed(context.caller()).flows();
         Trace trace = new Trace(flows);
-        Place place = lineage.locate(context.caller(), new LineageQueries.PlaceQuery(named, trace));
+        Place place = queries.locate(context.caller(), new LineageQueries.PlaceQuery(named, trace));
         Set<ColumnReader> readers = new LinkedHashSet<>();
         follow(trace, place, new HashSet<>(), readers);
         Set<List<String>> pipelines = new HashSet<>();
@@ -81,18 +83,17 @@ public record ColumnAccessAudit(ServiceContext context) {
         Set<List<String>> keys = keys(place, all);
         List<RunRecord> previews = previews(place.dataset(), since);
         Map<AccessKind, Times> kinds = new LinkedHashMap<>();
-        new Decisions(context)
-                .read(
-                        herds(flows, place),
-                        since,
-                        entry -> {
-                            Times once = new Times(1, entry.at(), entry.at());
-                            kind(entry, pipelines, keys, previews)
-                                    .ifPresent(kind -> kinds.merge(kind, once, Times::and));
-                        });
+        decisions.read(
+                herds(flows, place),
+                since,
+                entry -> {
+                    Times once = new Times(1, entry.at(), entry.at());
+                    kind(entry, pipelines, keys, previews)
+                            .ifPresent(kind -> kinds.merge(kind, once, Times::and));
+                });
         List<ColumnAccess> accesses =
                 kinds.entrySet().stream().map(it -> it.getKey().with(it.getValue())).toList();
-        return new EvidenceSigner(context)
+        return new EvidenceSigner(decisions)
                 .sign(
                         "access",
                         evidence ->

@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reports who recorded each version of a contract, who deployed or ran it, and when. */
-public record ContractChanges(ServiceContext context) {
+public record ContractChanges(
+        ServiceContext context, Supplier<GoldenTests> goldenTests, Decisions decisions) {
 
     public ContractChangeReport report(String id) {
         BarnImage image = context.barn().image();
@@ -46,17 +48,16 @@ public record ContractChanges(ServiceContext context) {
         String herd =
                 (readable.isEmpty() ? versions : readable).getFirst().getKey().split("/", 3)[0];
         List<DecisionEntry> log = new ArrayList<>();
-        new Decisions(context)
-                .read(
-                        Set.of(herd),
-                        Instant.EPOCH,
-                        it -> {
-                            if (it.permitted()
-                                    && (it.what().equals("contract.write")
-                                            || it.what().equals("run.start"))) {
-                                log.add(it);
-                            }
-                        });
+        decisions.read(
+                Set.of(herd),
+                Instant.EPOCH,
+                it -> {
+                    if (it.permitted()
+                            && (it.what().equals("contract.write")
+                                    || it.what().equals("run.start"))) {
+                        log.add(it);
+                    }
+                });
         Map<String, Set<String>> dags = dags(image, id);
         List<ContractRollout> changes = new ArrayList<>();
         for (Map.Entry<String, String> it : readable) {
@@ -75,7 +76,7 @@ public record ContractChanges(ServiceContext context) {
                                 log));
             }
         }
-        return new EvidenceSigner(context)
+        return new EvidenceSigner(decisions)
                 .sign("changes", evidence -> new ContractChangeReport(id, changes, evidence));
     }
 
@@ -133,7 +134,8 @@ public record ContractChanges(ServiceContext context) {
                 List.copyOf(starters),
                 runs.isEmpty() ? "" : runs.getLast().status().text(),
                 !by.isEmpty() && starters.stream().anyMatch(it -> !by.contains(it)),
-                context.need(GoldenTests.class)
+                goldenTests
+                        .get()
                         .history(context.caller(), new GoldenTests.TestedDag(dag))
                         .tests());
     }

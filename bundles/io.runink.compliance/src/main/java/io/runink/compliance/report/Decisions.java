@@ -13,17 +13,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Reads the entries of the decision log that the caller may read. */
-public record Decisions(ServiceContext context) {
+public record Decisions(ServiceContext context, Supplier<DecisionLog> decisionLog) {
 
     /** The tolerance between the decision to open a run and the start time in its record. */
     static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     /** Returns the log, after waiting for the Barn, which provides it. */
-    public static DecisionLog log(ServiceContext context) {
+    public DecisionLog log() {
         context.barn().image();
-        return context.need(DecisionLog.class);
+        return decisionLog.get();
     }
 
     /**
@@ -33,7 +34,7 @@ public record Decisions(ServiceContext context) {
      */
     void read(Set<String> herds, Instant since, Consumer<DecisionEntry> visitor) {
         herds.forEach(it -> context.require(Action.LOG_READ, it));
-        DecisionLog log = log(context);
+        DecisionLog log = log();
         Map<String, Boolean> visible = new HashMap<>();
 
         try {

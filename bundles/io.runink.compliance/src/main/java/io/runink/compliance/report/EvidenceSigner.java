@@ -12,7 +12,6 @@ import io.runink.service.compliance.ComplianceService.VerifiedEvidence;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.compliance.SignedReport.EvidenceEnvelope;
 import io.runink.service.compliance.SignedReport.EvidenceSignature;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TextFile;
 import io.runink.support.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +25,7 @@ import java.util.function.Function;
  * Signs reports with the key that signs receipts. Evidence has the format of a receipt: an in-toto
  * statement in a DSSE envelope.
  */
-public record EvidenceSigner(ServiceContext context) {
+public record EvidenceSigner(Decisions decisions) {
 
     private static final String PAYLOAD_TYPE = "application/vnd.in-toto+json";
     private static final String STATEMENT = "https://in-toto.io/Statement/v1";
@@ -47,7 +46,7 @@ public record EvidenceSigner(ServiceContext context) {
     public <R extends SignedReport> R sign(String question, Function<EvidenceEnvelope, R> report) {
         Map<?, ?> answer = Json.read(Json.bytes(report.apply(UNSIGNED)), Map.class);
         answer.remove("evidence");
-        DecisionLog log = Decisions.log(context);
+        DecisionLog log = decisions.log();
         DecisionLog.Head head = log.head();
         byte[] statement =
                 Json.bytes(
@@ -85,7 +84,7 @@ public record EvidenceSigner(ServiceContext context) {
         String text = TextFile.read(file.path(), file.name());
         try {
             List<VerifyingKey> keys =
-                    (signer.isEmpty() ? Decisions.log(context).keys() : List.of(signer))
+                    (signer.isEmpty() ? decisions.log().keys() : List.of(signer))
                             .stream().map(VerifyingKey::parse).toList();
             EvidenceEnvelope envelope =
                     Json.read(text.getBytes(StandardCharsets.UTF_8), EvidenceEnvelope.class);

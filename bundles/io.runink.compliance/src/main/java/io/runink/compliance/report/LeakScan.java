@@ -1,6 +1,8 @@
 package io.runink.compliance.report;
 
 import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.LeakReport;
@@ -25,7 +27,11 @@ import java.util.stream.Stream;
  * Searches logs, lineage, history and test samples for personal values. Code in slices computes
  * salted digests of the values, and this process compares the words of those files with them.
  */
-public record LeakScan(ServiceContext context) {
+public record LeakScan(
+        ServiceContext context,
+        LineageServices lineage,
+        DatasetServices datasets,
+        EvidenceSigner signer) {
 
     /** Limits the bytes that are searched, starting with the newest files. */
     private static final long BYTES_MAX = 256L << 20;
@@ -37,8 +43,8 @@ public record LeakScan(ServiceContext context) {
     private static final List<String> WORKSPACE = List.of("golden", "reports", "target");
 
     public LeakReport report(String herd) {
-        VisiblePipelines all = VisiblePipelines.of(context, herd);
-        SourceValues read = new SourceValues(context, all, herd);
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
+        SourceValues read = new SourceValues(context, datasets, all, herd);
         PersonalValues values = read.values();
         Map<String, String> unsearched = new TreeMap<>(read.unsearched());
         spilled(context.kernel().home())
@@ -56,19 +62,18 @@ public record LeakScan(ServiceContext context) {
                         unsearched);
         List<String> sources = read.sources();
 
-        return new EvidenceSigner(context)
-                .sign(
-                        "leaks",
-                        evidence ->
-                                new LeakReport(
-                                        sources,
-                                        read.compared(),
-                                        values.columns().size(),
-                                        searched,
-                                        leaks,
-                                        unsearched,
-                                        all.missing(),
-                                        evidence));
+        return signer.sign(
+                "leaks",
+                evidence ->
+                        new LeakReport(
+                                sources,
+                                read.compared(),
+                                values.columns().size(),
+                                searched,
+                                leaks,
+                                unsearched,
+                                all.missing(),
+                                evidence));
     }
 
     /**

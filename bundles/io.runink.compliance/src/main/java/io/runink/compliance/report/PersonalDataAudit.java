@@ -12,6 +12,7 @@ import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalColumn;
@@ -39,9 +40,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Lists personal columns, and checks that they are masked as their contracts require. */
-public record PersonalDataAudit(ServiceContext context) {
+public record PersonalDataAudit(
+        ServiceContext context,
+        LineageServices lineage,
+        Supplier<RowScan> rowScan,
+        EvidenceSigner signer) {
 
     /** Limits the rows of each dataset that are searched for card numbers. */
     private static final long ROWS_MAX = 1_000_000;
@@ -62,7 +68,7 @@ public record PersonalDataAudit(ServiceContext context) {
 
     /** Lists the personal columns. */
     public PersonalDataReport inventory(String herd) {
-        VisiblePipelines all = VisiblePipelines.of(context, herd);
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
         List<PersonalDataColumn> columns = describe(PersonalColumn.of(context, all));
         List<String> unmarked =
                 columns.stream()
@@ -70,12 +76,11 @@ public record PersonalDataAudit(ServiceContext context) {
                         .map(it -> it.dataset() + " " + it.column())
                         .distinct()
                         .toList();
-        return new EvidenceSigner(context)
-                .sign(
-                        "personal",
-                        evidence ->
-                                new PersonalDataReport(
-                                        columns, unmarked, possible(all), all.missing(), evidence));
+        return signer.sign(
+                "personal",
+                evidence ->
+                        new PersonalDataReport(
+                                columns, unmarked, possible(all), all.missing(), evidence));
     }
 
     private static List<PersonalDataColumn> describe(List<PersonalColumn> columns) {
@@ -99,7 +104,7 @@ public record PersonalDataAudit(ServiceContext context) {
 
     /** Checks that outputs are masked as required, and contain no card numbers. */
     public MaskingReport masking(String herd) {
-        VisiblePipelines all = VisiblePipelines.of(context, herd);
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
         List<PersonalColumn> written = everMasked(PersonalColumn.of(context, all));
         List<MaskingFault> faults = new ArrayList<>();
         List<PersonalColumn> undeclared = PersonalColumn.undeclared(context, all);
@@ -130,18 +135,17 @@ public record PersonalDataAudit(ServiceContext context) {
         scanned.forEach(coverage::checked);
         coverage.unchecked().forEach(unsearched::putIfAbsent);
         Map<String, Integer> keys = keys(written);
-        return new EvidenceSigner(context)
-                .sign(
-                        "masking",
-                        evidence ->
-                                new MaskingReport(
-                                        describe(written),
-                                        keys,
-                                        scanned,
-                                        unsearched,
-                                        faults,
-                                        all.missing(),
-                                        evidence));
+        return signer.sign(
+                "masking",
+                evidence ->
+                        new MaskingReport(
+                                describe(written),
+                                keys,
+                                scanned,
+                                unsearched,
+                                faults,
+                                all.missing(),
+                                evidence));
     }
 
     /**
@@ -265,7 +269,7 @@ public record PersonalDataAudit(ServiceContext context) {
                         CARD,
                         Map.of());
         Map<String, Long> rows = new TreeMap<>();
-        RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
+        RowScan.Findings found = rowScan.get().scan(context.caller(), scan);
         if (!found.complete()) {
             unsearched.put(dataset, "only its first " + ROWS_MAX + " rows were searched");
         }

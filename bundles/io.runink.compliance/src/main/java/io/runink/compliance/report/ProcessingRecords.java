@@ -2,6 +2,7 @@ package io.runink.compliance.report;
 
 import io.runink.api.herd.Herd;
 import io.runink.api.run.RunReport;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the records of processing activities that article 30 of the GDPR requires. */
-public record ProcessingRecords(ServiceContext context) {
+public record ProcessingRecords(
+        ServiceContext context, LineageServices lineage, EvidenceSigner signer) {
 
     /** The required labels of a herd. */
     private static final List<String> HERD_LABELS = List.of("controller", "officer");
@@ -31,7 +33,7 @@ public record ProcessingRecords(ServiceContext context) {
             List.of("purpose", "lawfulBasis", "subjects", "retention");
 
     public ProcessingReport report(String herd) {
-        VisiblePipelines all = VisiblePipelines.of(context, herd);
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
         Map<String, Herd> herds = context.barn().image().herds();
         List<ProcessingActivity> activities = new ArrayList<>();
         Map<List<String>, List<PersonalColumn>> pipelines =
@@ -58,10 +60,8 @@ public record ProcessingRecords(ServiceContext context) {
                 activities.add(activity(by, List.of(), herds.get(by.run().herd())));
             }
         }
-        return new EvidenceSigner(context)
-                .sign(
-                        "records",
-                        evidence -> new ProcessingReport(activities, all.missing(), evidence));
+        return signer.sign(
+                "records", evidence -> new ProcessingReport(activities, all.missing(), evidence));
     }
 
     private ProcessingActivity activity(

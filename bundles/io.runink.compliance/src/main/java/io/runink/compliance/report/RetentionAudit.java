@@ -6,6 +6,7 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
@@ -32,18 +33,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the age of datasets against their retention periods. */
-public record RetentionAudit(ServiceContext context) {
+public record RetentionAudit(
+        ServiceContext context,
+        LineageServices lineage,
+        Supplier<Retention> homeRetention,
+        EvidenceSigner signer) {
 
     private static final Pattern PERIOD =
             Pattern.compile("([0-9]{1,4}) ?(d|w|m|y|days?|weeks?|months?|years?)");
 
     public RetentionReport report(String herd) {
-        VisiblePipelines all = VisiblePipelines.of(context, herd);
+        VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
         Instant now = Instant.now();
         Map<DatasetName, DatasetRetention> kept = new LinkedHashMap<>();
         for (PipelineRun by : all.versions()) {
@@ -64,20 +70,19 @@ public record RetentionAudit(ServiceContext context) {
                     });
         }
         List<HomeRetention> copies =
-                context.need(Retention.class).kept().stream()
+                homeRetention.get().kept().stream()
                         .map(it -> new HomeRetention(it.name(), it.days(), !it.unbounded()))
                         .toList();
         List<String> unlimited = unlimited(all, kept);
-        return new EvidenceSigner(context)
-                .sign(
-                        "retention",
-                        evidence ->
-                                new RetentionReport(
-                                        List.copyOf(kept.values()),
-                                        unlimited,
-                                        copies,
-                                        all.missing(),
-                                        evidence));
+        return signer.sign(
+                "retention",
+                evidence ->
+                        new RetentionReport(
+                                List.copyOf(kept.values()),
+                                unlimited,
+                                copies,
+                                all.missing(),
+                                evidence));
     }
 
     private static DatasetRetention kept(

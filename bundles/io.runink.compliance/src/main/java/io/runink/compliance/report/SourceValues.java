@@ -8,6 +8,7 @@ import io.runink.api.flow.ColumnLayout;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.AbsentColumns;
 import io.runink.compliance.pipeline.EarlierRuns;
@@ -61,6 +62,7 @@ final class SourceValues {
     }
 
     private final ServiceContext context;
+    private final DatasetServices datasets;
     private final PersonalValues values = PersonalValues.none();
     private final Set<String> compared = new TreeSet<>();
 
@@ -73,8 +75,10 @@ final class SourceValues {
     private final Map<String, String> unsearched = new TreeMap<>();
 
     /** Reads the sources of all versions of the pipelines, and of their unfinished runs. */
-    SourceValues(ServiceContext context, VisiblePipelines all, String herd) {
+    SourceValues(
+            ServiceContext context, DatasetServices datasets, VisiblePipelines all, String herd) {
         this.context = context;
+        this.datasets = datasets;
         all.list().forEach(it -> add(it, true));
         // The values of a file that was deleted since are unknown, like those of deleted rows.
         for (PipelineRun by : all.earlier()) {
@@ -93,7 +97,9 @@ final class SourceValues {
                 coverage.checked(uri);
             }
         });
-        new AbsentColumns(context).in(all.list(), _ -> true).forEach(unsearched::putIfAbsent);
+        new AbsentColumns(context, datasets)
+                .in(all.list(), _ -> true)
+                .forEach(unsearched::putIfAbsent);
         // A source without a header line may read one as a row.
         all.identifiers().forEach(values::remove);
         coverage.unchecked().forEach(unsearched::putIfAbsent);
@@ -198,7 +204,7 @@ final class SourceValues {
                         it.format().options(),
                         true);
         try {
-            RowScan.Findings found = context.need(RowScan.class).scan(context.caller(), scan);
+            RowScan.Findings found = datasets.scan().get().scan(context.caller(), scan);
             found.values().stream()
                     .map(line -> line.split(" ", 2))
                     .forEach(parts -> {

@@ -162,7 +162,7 @@ final class RetainingOutputsTest {
         SubjectLocations locations = new SubjectLocations(context, only(by));
         locations.written(
                 by, sink, List.of(new TrackedRow(name, file, 0, 0, "", false, List.of())));
-        return new ErasurePlanner(context).steps(ADA, locations.all(), Map.of(), _ -> Set.of());
+        return bench.planner().steps(ADA, locations.all(), Map.of(), _ -> Set.of());
     }
 
     @Test
@@ -216,14 +216,11 @@ final class RetainingOutputsTest {
     void aTableToWhichNoRowWasTracedHasAConditionAndAStep() {
         VisiblePipelines all = only(run(table("upsert")));
 
-        SubjectRows rows =
-                new SubjectRows(context, new KeySearch(context, ADA), "", all, List.of()).find();
+        SubjectRows rows = subjectRows(all).find();
 
         assertThat(rows.datasets()).isEmpty();
         assertThat(rows.unsearched().get(TABLE)).endsWith("where member = KEY");
-        assertThat(
-                        new ErasurePlanner(context)
-                                .steps(ADA, rows.datasets(), rows.conditions(), _ -> Set.of()))
+        assertThat(bench.planner().steps(ADA, rows.datasets(), rows.conditions(), _ -> Set.of()))
                 .containsExactly(
                         "delete all rows of this person from " + TABLE + " where member = KEY");
     }
@@ -243,5 +240,11 @@ final class RetainingOutputsTest {
                 .filteredOn(it -> !it.source())
                 .extracting(PersonalColumn::masked, PersonalColumn::of)
                 .containsExactly(tuple(true, file("2026-01-02.csv").uri() + " email"));
+    }
+
+    private SubjectRows subjectRows(VisiblePipelines all) {
+        KeySearch search = new KeySearch(context, bench.datasets().search(), ADA);
+        return new SubjectRows(
+                context, bench.datasets(), bench.queues(), search, "", all, List.of());
     }
 }

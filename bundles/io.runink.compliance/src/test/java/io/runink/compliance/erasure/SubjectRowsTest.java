@@ -149,16 +149,16 @@ final class SubjectRowsTest {
         RowSearch.Found row = new RowSearch.Found(file("", source), 2);
         index(1, file("guests", source));
         List<PipelineRun> all = List.of(copied("csv://out.csv", 1));
-        assertThat(RunInputs.of(context, all, List.of()).changed(all.getFirst())).isEmpty();
+        assertThat(inputs(all, List.of()).changed(all.getFirst())).isEmpty();
 
         Files.delete(source);
-        assertThat(RunInputs.of(context, all, List.of()).changed(all.getFirst()))
-                .contains(List.of(source));
+        assertThat(inputs(all, List.of()).changed(all.getFirst())).contains(List.of(source));
         // An earlier erasure request has recorded the positions of the rows.
-        assertThat(RunInputs.of(context, all, List.of(row)).changed(all.getFirst())).isEmpty();
+        assertThat(inputs(all, List.of(row)).changed(all.getFirst())).isEmpty();
 
         // A scan of the missing file would fail, so none is started.
-        assertThat(new SubjectValueSearch(context, ADA, all).words().columns()).isEmpty();
+        assertThat(new SubjectValueSearch(context, bench.datasets(), ADA, all).words().columns())
+                .isEmpty();
         assertThat(bench.scans).isEmpty();
     }
 
@@ -166,7 +166,7 @@ final class SubjectRowsTest {
     void rowsAfterTheEndOfARowIndexAreNotTraced() throws IOException {
         index(2);
         Node.Sink sink = new Node.Sink("kept", "csv://out.csv", "Guest");
-        RunInputs inputs = RunInputs.of(context, List.of(), List.of());
+        RunInputs inputs = inputs(List.of(), List.of());
         assertThat(inputs.followsAll(copied("csv://out.csv", 2), sink)).isTrue();
         assertThat(inputs.followsAll(copied("csv://out.csv", 3), sink)).isFalse();
     }
@@ -223,10 +223,10 @@ final class SubjectRowsTest {
 
     @Test
     void twoRunsOfOneDagYieldOneStepInTheirEnvironment() {
-        List<SubjectRows.Location> outputs =
+        List<SubjectLocations.Location> outputs =
                 Stream.of("a.csv", "b.csv")
                         .map(it ->
-                                new SubjectRows.Location(
+                                new SubjectLocations.Location(
                                         DatasetName.of(root.resolve(it)),
                                         "",
                                         copied("csv://" + it, 1),
@@ -241,7 +241,7 @@ final class SubjectRowsTest {
                                         List.of()))
                         .toList();
 
-        assertThat(new ErasurePlanner(context).steps(ADA, outputs, Map.of(), _ -> Set.of()))
+        assertThat(bench.planner().steps(ADA, outputs, Map.of(), _ -> Set.of()))
                 .containsExactly("runi run --dag sha256:00");
 
         bench.barn.submit(
@@ -249,7 +249,11 @@ final class SubjectRowsTest {
                         Herd.named("inn")
                                 .in(new Environment("prod", new TreeMap<>(), new TreeMap<>()))));
 
-        assertThat(new ErasurePlanner(context).steps(ADA, outputs, Map.of(), _ -> Set.of()))
+        assertThat(bench.planner().steps(ADA, outputs, Map.of(), _ -> Set.of()))
                 .containsExactly("runi run --dag sha256:00 --env prod");
+    }
+
+    private RunInputs inputs(List<PipelineRun> all, List<RowSearch.Found> before) {
+        return RunInputs.of(context, bench.datasets().erasures(), all, before);
     }
 }

@@ -202,7 +202,8 @@ final class SubjectTablesTest {
                 List.of(
                         copy("1", "csv://in.csv", SINK, first),
                         copy("2", "csv://in.csv", SINK, second));
-        return List.copyOf(new SubjectTables(context, ADA, runs).tables()).getFirst();
+        return List.copyOf(new SubjectTables(context, bench.datasets(), ADA, runs).tables())
+                .getFirst();
     }
 
     @Test
@@ -269,13 +270,20 @@ final class SubjectTablesTest {
         PipelineRun later = inWarehouse("south", "id");
 
         assertThat(
-                        new SubjectTables(context, ADA, List.of(inWarehouse("north", "id"), later))
+                        new SubjectTables(
+                                        context,
+                                        bench.datasets(),
+                                        ADA,
+                                        List.of(inWarehouse("north", "id"), later))
                                 .tables())
                 .extracting(SubjectTables.Table::complete)
                 .containsExactly(true, true);
         assertThat(
                         new SubjectTables(
-                                        context, ADA, List.of(inWarehouse("north", "room"), later))
+                                        context,
+                                        bench.datasets(),
+                                        ADA,
+                                        List.of(inWarehouse("north", "room"), later))
                                 .tables())
                 .singleElement()
                 .returns(later, SubjectTables.Table::by)
@@ -295,7 +303,7 @@ final class SubjectTablesTest {
     @Test
     void aTableThatAPipelineWritesBackToIsOnlyASource() {
         List<PipelineRun> runs = List.of(copy("1", TABLE, SINK, keyed("id")));
-        assertThat(new SubjectTables(context, ADA, runs).tables())
+        assertThat(new SubjectTables(context, bench.datasets(), ADA, runs).tables())
                 .extracting(it -> it.node().name())
                 .containsExactly("in");
     }
@@ -370,8 +378,7 @@ final class SubjectTablesTest {
     void aFailedSearchIsAlwaysReported() {
         PipelineRun by = copy("1", "csv://in.csv", SINK, keyed("id"));
         VisiblePipelines all = new VisiblePipelines(List.of(by), List.of(), List.of());
-        SubjectRows none =
-                new SubjectRows(context, new KeySearch(context, ADA), "", all, List.of());
+        SubjectRows none = subjectRows(all);
         Map<SubjectTables.Table, Result> failed =
                 Map.of(table(keyed("id"), keyed("id")), Result.failed(0, "a lock"));
         assertThat(new TableFindings(failed, false).into(none).unsearched())
@@ -384,10 +391,7 @@ final class SubjectTablesTest {
         SubjectTables.Table table =
                 new SubjectTables.Table(
                         by.dataset(context, SINK), by, SINK, keys(by), complete, "");
-        return new TableFindings(Map.of(table, result), true)
-                .into(
-                        new SubjectRows(context, new KeySearch(context, ADA), "", all, List.of())
-                                .find());
+        return new TableFindings(Map.of(table, result), true).into(subjectRows(all).find());
     }
 
     @Test
@@ -399,5 +403,11 @@ final class SubjectTablesTest {
                 .containsEntry(TABLE, "a tag has them");
         assertThat(found(Result.failed(0, "a lock"), true).unsearched().get(TABLE))
                 .startsWith("the erasure failed with a lock; ");
+    }
+
+    private SubjectRows subjectRows(VisiblePipelines all) {
+        KeySearch search = new KeySearch(context, bench.datasets().search(), ADA);
+        return new SubjectRows(
+                context, bench.datasets(), bench.queues(), search, "", all, List.of());
     }
 }

@@ -3,6 +3,7 @@ package io.runink.compliance.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.lineage.DatasetName;
+import io.runink.compliance.ComplianceFixture;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.servicekit.testing.ServiceBench;
 import io.runink.support.home.FileKind;
@@ -25,9 +26,11 @@ final class LeakScanTest {
         // Unlike a file without permissions, a directory is unreadable even for root.
         Path unreadable = Files.createDirectory(root.resolve("unreadable"));
         Map<String, String> unsearched = new TreeMap<>();
+        ComplianceFixture bench = new ComplianceFixture(root);
+        EvidenceSigner signer = new EvidenceSigner(bench.decisionLog());
 
         int searched =
-                new LeakScan(new ServiceBench(root).context())
+                new LeakScan(bench.context(), bench.lineage(), bench.datasets(), signer)
                         .search(
                                 List.of(unreadable, root.resolve("deleted")),
                                 PersonalValues.none(),

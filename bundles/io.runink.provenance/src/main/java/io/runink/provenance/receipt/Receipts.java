@@ -35,16 +35,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Issues receipts of runs, and verifies outputs against them. */
-public record Receipts(ServiceContext context) {
+public record Receipts(ServiceContext context, Supplier<DecisionLog> decisions) {
 
     private DecisionLog log() {
         // The log starts with the Barn, so wait for the Barn first.
         context.barn().image();
-        return context.need(DecisionLog.class);
+        return decisions.get();
     }
 
     public Receipt issue(RunRecord run) {

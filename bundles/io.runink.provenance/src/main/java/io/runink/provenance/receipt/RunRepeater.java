@@ -29,10 +29,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Repeats a run into a temporary directory, and compares the two reports. */
-public record RunRepeater(ServiceContext context) {
+public record RunRepeater(ServiceContext context, Supplier<PluginAdmin> pluginAdmin) {
 
     public RepeatResult of(RunRecord run) {
         RunReport before = Receipts.completed(run);
@@ -135,7 +136,7 @@ public record RunRepeater(ServiceContext context) {
     /** Finds the build of a plugin that a run was locked to. */
     private Plugin build(String line) {
         String[] parts = line.split(" ", 3);
-        PluginAdmin plugins = context.need(PluginAdmin.class);
+        PluginAdmin plugins = pluginAdmin.get();
         return plugins.installed().stream()
                 .filter(it -> it.name().equals(parts[0]) && it.sha256().equals(parts[2]))
                 .findFirst()

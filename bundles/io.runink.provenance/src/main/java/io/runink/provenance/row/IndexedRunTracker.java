@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Locates rows of a source in the outputs of a run, as far as its row index covers them. */
-public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
+public record IndexedRunTracker(
+        ServiceContext context, Supplier<ErasureLog> erasures, RunRecord run, Dag dag)
         implements RunTracker {
 
     @Override
@@ -124,7 +126,7 @@ public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
             throws IOException {
         Path path = file.path();
         String output = places.getFirst().output();
-        Optional<LostRows> erased = erasures().lost(path, file.sha256());
+        Optional<LostRows> erased = erasures.get().lost(path, file.sha256());
         if (erased.isEmpty()) {
             return places.stream()
                     .map(it -> new TrackedRow(output, path, it.row() - 1, 0, "", false, List.of()))
@@ -184,7 +186,7 @@ public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
     public List<Path> files(String output) throws IOException {
         List<Path> files = new ArrayList<>();
         for (OutputFile file : existingFiles(output)) {
-            if (file.unchanged() || erasures().lost(file.path(), file.sha256()).isPresent()) {
+            if (file.unchanged() || erasures.get().lost(file.path(), file.sha256()).isPresent()) {
                 files.add(file.path());
             }
         }
@@ -219,10 +221,6 @@ public record IndexedRunTracker(ServiceContext context, RunRecord run, Dag dag)
             }
         }
         return written;
-    }
-
-    private ErasureLog erasures() {
-        return context.need(ErasureLog.class);
     }
 
     private static RowSearch.Found seen(Path file, long bytes, long changed, long line) {

@@ -14,6 +14,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.MissingRows;
 import io.runink.service.provenance.RowProvenance.RowLoss;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class MissingRowSearch {
 
     private final ServiceContext context;
+    private final Supplier<RowSearch> rowSearch;
+    private final Supplier<BucketQueues> buckets;
     private final RunRecord run;
     private final RunOrigin origin;
     private final DagArchive archive;
@@ -56,7 +60,12 @@ public final class MissingRowSearch {
      *
      * @param output the sink that lacks the row; empty for all
      */
-    public MissingRowSearch(ServiceContext context, RunRecord run, String output) {
+    public MissingRowSearch(
+            ServiceContext context,
+            Supplier<RowSearch> rowSearch,
+            Supplier<BucketQueues> buckets,
+            RunRecord run,
+            String output) {
         RunOrigin requested = run.origin();
         if (requested == null || !searchable(run)) {
             throw WhyError.NO_RUN.exception(
@@ -69,6 +78,8 @@ public final class MissingRowSearch {
         }
         DagArchive known = DagStore.open(context, run.dagDigest());
         this.context = context;
+        this.rowSearch = rowSearch;
+        this.buckets = buckets;
         this.run = run;
         this.origin = requested;
         this.archive =
@@ -133,7 +144,7 @@ public final class MissingRowSearch {
 
     /** Searches for the value of a primary key, or for {@code column=value}. */
     public MissingRows find(String key) {
-        RowSearch search = context.need(RowSearch.class);
+        RowSearch search = rowSearch.get();
         Dag dag = archive.dag();
         List<Node.Source> sources =
                 dag.nodes(Node.Source.class)
@@ -169,10 +180,9 @@ public final class MissingRowSearch {
                         column.column(),
                         column.value(),
                         RowSearch.ROWS_MAX);
-        List<RowSearch.Found> found =
-                context.need(RowSearch.class).find(context.caller(), search).exact();
+        List<RowSearch.Found> found = rowSearch.get().find(context.caller(), search).exact();
         Map<RowSearch.Found, SourceRowOutcome> fates =
-                new RecordedRows(context, run, dag, scope).withQueue().fates(source, found);
+                new RecordedRows(context, run, dag, scope).withQueue(buckets).fates(source, found);
         Map<RowSearch.Found, SourceRowOutcome> open = new LinkedHashMap<>(fates);
         Optional<String> calling = Program.unrepeatable(dag, origin.inputs());
         if (calling.isPresent()) {
@@ -246,7 +256,7 @@ public final class MissingRowSearch {
                 Node.Source then = (Node.Source) dag.node(source.name());
                 fates.putAll(
                         new RecordedRows(context, other, dag, scope(dag, then))
-                                .withQueue()
+                                .withQueue(buckets)
                                 .fates(then, read));
                 open.removeAll(read);
             }

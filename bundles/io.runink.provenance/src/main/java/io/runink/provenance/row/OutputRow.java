@@ -63,7 +63,7 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
      * @throws io.runink.api.error.RuninkException if the run wrote no such row, or a later run has
      *     written the same file
      */
-    public RowExplanation explain() {
+    public RowExplanation explain(RowExplainer explainer) {
         if (run.status() != RunStatus.COMPLETED) {
             throw ServiceError.WRONG_USAGE.exception(
                     "run '%s' has published no rows: its status is '%s'"
@@ -82,7 +82,6 @@ public record OutputRow(ServiceContext context, RunRecord run, String output, lo
                             .formatted(row, written.name(), run.run(), written.rows()),
                     "specify a row in that range; numbers start at 1");
         }
-        RowExplainer explainer = new RowExplainer(context);
         boolean several = written.sha256().isEmpty() && !written.name().equals(REJECTED);
         if (several || !written.uri().startsWith("file:")) {
             Objects.requireNonNull(run.report()).outputs().stream()

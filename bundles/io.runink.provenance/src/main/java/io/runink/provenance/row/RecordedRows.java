@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,9 +72,9 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
     }
 
     /** Includes a queue in a bucket. Erasures do not need this, because they search the bucket. */
-    RecordedRows withQueue() {
+    RecordedRows withQueue(Supplier<BucketQueues> buckets) {
         if (run.status() == RunStatus.COMPLETED && BucketQueues.directory(run).isPresent()) {
-            Path _ = context.need(BucketQueues.class).retain(context.caller(), run);
+            Path _ = buckets.get().retain(context.caller(), run);
         }
         return this;
     }

@@ -23,11 +23,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the origin of a row in an output file or dead-letter file. */
-public record RowExplainer(ServiceContext context) {
+public record RowExplainer(ServiceContext context, Supplier<BucketQueues> buckets) {
 
     public RowExplanation explain(RowLocation row) {
         ProducingRun writer = ProducingRun.of(context, row);
@@ -54,7 +55,7 @@ public record RowExplainer(ServiceContext context) {
         Dag dag = pipeline(run);
         try {
             if (dag.node(output) instanceof Node.Dlq) {
-                Path copy = context.need(BucketQueues.class).retain(context.caller(), run);
+                Path copy = buckets.get().retain(context.caller(), run);
                 return rejected(new RowLocation(copy, uri, number), run, dag);
             }
             return written(

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,10 @@ public record DeadLetterQueue(String run, Path file) {
      *
      * @throws io.runink.api.error.RuninkException if it is not available
      */
-    public static DeadLetterQueue of(ServiceContext context, RunRecord run) {
+    public static DeadLetterQueue of(
+            ServiceContext context, Supplier<BucketQueues> buckets, RunRecord run) {
         if (BucketQueues.directory(run).isPresent()) {
-            return new DeadLetterQueue(
-                    run.run(), context.need(BucketQueues.class).retain(context.caller(), run));
+            return new DeadLetterQueue(run.run(), buckets.get().retain(context.caller(), run));
         }
         String cause =
                 run.status() == RunStatus.FAILED || run.status() == RunStatus.CANCELLED

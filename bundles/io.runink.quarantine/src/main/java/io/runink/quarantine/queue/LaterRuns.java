@@ -53,17 +53,13 @@ public final class LaterRuns {
     }
 
     /** Considers the runs in the Barn, and the last run of each definition in the history. */
-    public LaterRuns(ServiceContext context, QueueIndex queues) {
+    public LaterRuns(
+            ServiceContext context, QueueIndex queues, Runs platformRuns, RunCatalog catalog) {
         this.context = context;
         this.queues = queues;
-        List<RunRecord> recent = context.need(Runs.class).list();
+        List<RunRecord> recent = platformRuns.list();
         Stream<Completed> last =
-                context
-                        .need(RunCatalog.class)
-                        .summarize(RunGroup.ALL, recent)
-                        .values()
-                        .values()
-                        .stream()
+                catalog.summarize(RunGroup.ALL, recent).values().values().stream()
                         .flatMap(group ->
                                 Stream.ofNullable(group.completed())
                                         .map(it -> new Completed(group.definition(), it)));

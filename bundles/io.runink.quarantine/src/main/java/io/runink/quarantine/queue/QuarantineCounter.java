@@ -45,6 +45,7 @@ import java.util.stream.Stream;
 public final class QuarantineCounter {
 
     private final ServiceContext context;
+    private final QueueStorage storage;
     private final SummaryQuery query;
     private final RowGrouping by;
     private final Map<String, RowCounts> groups = new TreeMap<>();
@@ -56,9 +57,11 @@ public final class QuarantineCounter {
     private final Map<String, Set<String>> openRules = new HashMap<>();
     private final LaterRuns later;
 
-    public QuarantineCounter(ServiceContext context, SummaryQuery query, LaterRuns later) {
+    public QuarantineCounter(
+            ServiceContext context, QueueStorage storage, SummaryQuery query, LaterRuns later) {
         this.later = later;
         this.context = context;
+        this.storage = storage;
         this.query = query;
         this.by = Objects.requireNonNullElse(query.by(), RowGrouping.RUN);
     }
@@ -159,7 +162,7 @@ public final class QuarantineCounter {
 
     private void count(RunRecord run) {
         DeadLetterQueue queue = DeadLetterQueue.find(context, run).orElse(null);
-        RowResolutions resolutions = RejectingRun.of(context, run).resolutions();
+        RowResolutions resolutions = RejectingRun.of(context, storage, run).resolutions();
         boolean current = queue != null && queue.isCurrent();
         LaterRuns.Successors successors = later.of(run);
 

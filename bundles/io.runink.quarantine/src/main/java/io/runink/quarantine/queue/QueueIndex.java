@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ public final class QueueIndex {
 
     private final Set<String> indexed = new HashSet<>();
     private final NavigableMap<String, Queue> queues = new TreeMap<>();
+    private final Supplier<RunCatalog> catalog;
+
+    public QueueIndex(Supplier<RunCatalog> catalog) {
+        this.catalog = catalog;
+    }
 
     /** The retained queue of a completed run, and what later runs have found out about its rows. */
     public static final class Queue {
@@ -140,8 +146,7 @@ public final class QueueIndex {
                             .map(it -> it.replace(extension, ""))
                             .collect(Collectors.partitioningBy(recent::containsKey));
             Stream.concat(
-                            context.need(RunCatalog.class)
-                                    .recorded(ids.getOrDefault(false, List.of())),
+                            catalog.get().recorded(ids.getOrDefault(false, List.of())),
                             ids.getOrDefault(true, List.of()).stream()
                                     .flatMap(it -> Stream.ofNullable(recent.get(it))))
                     .filter(it -> it.status().ended())

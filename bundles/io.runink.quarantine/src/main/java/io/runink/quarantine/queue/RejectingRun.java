@@ -26,13 +26,18 @@ import org.jspecify.annotations.Nullable;
  * @param seen the Barn's text of {@code resolutions}, for compare-and-swap
  */
 public record RejectingRun(
-        ServiceContext context, RunRecord run, String seen, RowResolutions resolutions) {
+        ServiceContext context,
+        QueueStorage storage,
+        RunRecord run,
+        String seen,
+        RowResolutions resolutions) {
 
-    public static RejectingRun of(ServiceContext context, RunRecord run) {
+    public static RejectingRun of(ServiceContext context, QueueStorage storage, RunRecord run) {
         String seen = context.barn().image().settled(run.herd(), run.run());
         PastRuns runs = new PastRuns(context);
         return new RejectingRun(
                 context,
+                storage,
                 run,
                 seen,
                 RowResolutions.parse(
@@ -47,7 +52,7 @@ public record RejectingRun(
     }
 
     public DeadLetterQueue queue() {
-        return DeadLetterQueue.of(context, run);
+        return DeadLetterQueue.of(context, storage.buckets(), run);
     }
 
     /** Returns the run whose rows this one replayed; null for none. */

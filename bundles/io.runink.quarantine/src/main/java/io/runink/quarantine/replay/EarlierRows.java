@@ -11,6 +11,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.table.Tables;
 import io.runink.quarantine.queue.QueueIndex;
+import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DagStore;
@@ -39,6 +40,7 @@ final class EarlierRows {
     private static final int QUEUES_MAX = 2_000;
 
     private final ServiceContext context;
+    private final QueueStorage storage;
     private final RunRecord run;
     private final Consumer<String> obstacles;
     private final Map<String, Optional<Dag>> dags = new HashMap<>();
@@ -49,8 +51,13 @@ final class EarlierRows {
      *
      * @param obstacles receives the reasons why rows are omitted
      */
-    EarlierRows(ServiceContext context, RunRecord run, Consumer<String> obstacles) {
+    EarlierRows(
+            ServiceContext context,
+            QueueStorage storage,
+            RunRecord run,
+            Consumer<String> obstacles) {
         this.context = context;
+        this.storage = storage;
         this.run = run;
         this.obstacles = obstacles;
     }
@@ -74,10 +81,10 @@ final class EarlierRows {
         // A replay or a repetition must see the rows as its original run did.
         RowReplay replay = origin.replay();
         if (replay != null) {
-            return KeyedQueue.appliedBy(context, replay.run(), sources(run), false);
+            return KeyedQueue.appliedBy(context, storage, replay.run(), sources(run), false);
         }
         if (purpose.isPresent() && !origin.retried().isEmpty()) {
-            return KeyedQueue.appliedBy(context, origin.retried(), sources(run), true);
+            return KeyedQueue.appliedBy(context, storage, origin.retried(), sources(run), true);
         }
         context.files().require(FileKind.QUARANTINE);
         String scenario =
@@ -156,7 +163,7 @@ final class EarlierRows {
         if (before.isEmpty() || known.filter(BitSet::isEmpty).isPresent()) {
             return List.of();
         }
-        RejectingRun rejecting = RejectingRun.of(context, earlier);
+        RejectingRun rejecting = RejectingRun.of(context, storage, earlier);
         KeyedQueue keyed =
                 new KeyedQueue(rejecting, before, now)
                         .among(row ->

@@ -26,13 +26,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Repairs rows on a voting node, because a worker cannot encrypt the corrections. */
-public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
+public record ForwardedRepair(ServiceContext context, RepairTarget target, Forwarder forwarder) {
 
     /** Returns the repair of a worker; empty if this node can repair rows itself. */
-    public static Optional<ForwardedRepair> ifRequired(ServiceContext context) {
-        return Optional.of(context.need(Forwarder.class))
+    public static Optional<ForwardedRepair> ifRequired(
+            ServiceContext context, RepairTarget target, Forwarder forwarder) {
+        return Optional.of(forwarder)
                 .filter(Forwarder::required)
-                .map(it -> new ForwardedRepair(context, it));
+                .map(it -> new ForwardedRepair(context, target, it));
     }
 
     public FixResult fix(RepairRequest request) {
@@ -60,7 +61,7 @@ public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
             ForwardedCall<ForwardedCall.Repair, R> call,
             RepairRequest request,
             @Nullable Duration wait) {
-        RunRecord run = RepairTarget.run(context, request).run();
+        RunRecord run = target.run(request).run();
         if (run.report() == null && run.origin() == null) {
             throw ServiceError.NOT_FORWARDED.exception(
                     "this worker has no master key, and no other node knows the run of this file",
@@ -80,7 +81,9 @@ public record ForwardedRepair(ServiceContext context, Forwarder forwarder) {
                         request.unchanged(),
                         request.overwriteNewer(),
                         request.pipeline().given()
-                                ? publish(ReplayPlan.archive(context, request, run))
+                                ? publish(
+                                        ReplayPlan.archive(
+                                                context, target.registry(), request, run))
                                 : "",
                         wait));
     }

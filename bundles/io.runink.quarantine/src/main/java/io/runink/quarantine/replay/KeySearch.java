@@ -9,6 +9,7 @@ import io.runink.api.slice.RowLookup;
 import io.runink.api.slice.SliceMessage;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.QueueIndex;
+import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RereadRows;
 import io.runink.service.run.RunDefinition;
@@ -49,6 +50,7 @@ public final class KeySearch implements KeyTracking.Search {
      */
     public KeySearch(
             ServiceContext context,
+            QueueStorage storage,
             QueueIndex index,
             RunRecord run,
             Set<String> local,
@@ -57,7 +59,7 @@ public final class KeySearch implements KeyTracking.Search {
         this.run = run;
         this.warnings = warnings;
         SequencedSet<String> obstacles = new LinkedHashSet<>();
-        EarlierRows earlier = new EarlierRows(context, run, obstacles::add);
+        EarlierRows earlier = new EarlierRows(context, storage, run, obstacles::add);
         try {
             for (KeyedQueue.Row row : earlier.select(index)) {
                 if (local.contains(row.source())) {

@@ -8,6 +8,7 @@ import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.Repairs;
 import io.runink.quarantine.queue.DeadLetterQueue;
 import io.runink.quarantine.queue.QueueIndex;
+import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectedRow;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RereadRows;
@@ -154,7 +155,7 @@ public final class KeyedQueue {
     }
 
     private void add(RunRecord replay, Map<String, Function<RejectedRow, Optional<Row>>> replays) {
-        Map<String, Repairs.Change> changes = RepairsFile.added(run.context(), run.run(), replay);
+        Map<String, Repairs.Change> changes = new RepairsFile(run).added(run.run(), replay);
         if (!changes.isEmpty()) {
             replays.put(
                     replay.run(),
@@ -241,6 +242,7 @@ public final class KeyedQueue {
      */
     static List<Row> appliedBy(
             ServiceContext context,
+            QueueStorage storage,
             String run,
             Map<String, KeyedSource> sources,
             boolean evenWithdrawn) {
@@ -250,7 +252,7 @@ public final class KeyedQueue {
                 .forEach((id, numbers) -> {
                     RunRecord record = new StoredRuns(context).find(id).orElse(null);
                     if (record != null) {
-                        RejectingRun earlier = RejectingRun.of(context, record);
+                        RejectingRun earlier = RejectingRun.of(context, storage, record);
                         KeyedQueue queue =
                                 new KeyedQueue(
                                         earlier, sources(context, record, earlier.dag()), sources);
@@ -263,5 +265,9 @@ public final class KeyedQueue {
                     }
                 });
         return rows;
+    }
+
+    static List<Row> appliedBy(RejectingRun run, Map<String, KeyedSource> sources) {
+        return appliedBy(run.context(), run.storage(), run.run().run(), sources, false);
     }
 }

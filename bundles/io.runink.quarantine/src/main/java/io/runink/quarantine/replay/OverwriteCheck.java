@@ -89,7 +89,7 @@ final class OverwriteCheck {
                 later.partition().equals(rejecting.run().partition())
                         ? Tables.replacedPart(sink)
                         : "";
-        return RejectingRun.of(context, later).dag().map(Bindings.of(later)::effective).stream()
+        return effective(later).stream()
                 .flatMap(it -> it.nodes(Node.Sink.class))
                 .filter(it -> it.name().equals(output.name()))
                 .filter(it ->
@@ -171,7 +171,7 @@ final class OverwriteCheck {
     }
 
     private String used(RunRecord run) {
-        return RejectingRun.of(context, run)
+        return RejectingRun.of(context, rejecting.storage(), run)
                 .dag()
                 .map(it -> ParameterBinding.used(it, parameters(run)))
                 .orElseGet(() -> parameters(run).toString());
@@ -325,7 +325,7 @@ final class OverwriteCheck {
     private Stream<String> planned(RunRecord run) {
         RunOrigin origin = run.origin();
         Path root = origin == null ? context.workspace().root() : Path.of(origin.workspace());
-        Optional<Dag> dag = RejectingRun.of(context, run).dag().map(Bindings.of(run)::effective);
+        Optional<Dag> dag = effective(run);
         return dag.stream()
                 .flatMap(it -> it.nodes(Node.Sink.class))
                 .flatMap(it -> resolve(it, root).stream());
@@ -375,5 +375,11 @@ final class OverwriteCheck {
                                         .toLowerCase(Locale.ROOT)
                                         .split("[/.]", -1)))
                 .orElse(List.of());
+    }
+
+    private Optional<Dag> effective(RunRecord run) {
+        return RejectingRun.of(context, rejecting.storage(), run)
+                .dag()
+                .map(Bindings.of(run)::effective);
     }
 }

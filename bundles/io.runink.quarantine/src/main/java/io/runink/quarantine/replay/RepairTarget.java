@@ -7,6 +7,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.posix.Ownership;
 import io.runink.quarantine.queue.DeadLetterQueue;
 import io.runink.quarantine.queue.QuarantineError;
+import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectingRun;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
@@ -24,37 +25,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Finds the run to repair, by its ID or by a dead-letter file, which may be from an earlier version
  * or another home. The rows are copied into the home, because the replay may replace the file.
  */
-final class RepairTarget {
+public record RepairTarget(
+        ServiceContext context, QueueStorage storage, Supplier<DagRegistry> registry) {
 
     /** An argument of this form is always an ID, even if such a file exists. */
     private static final Pattern RUN = Pattern.compile("[0-9][0-9a-z-]*");
 
-    private RepairTarget() {}
-
     /** Finds the run, requires permission to replay its rows, and stores its queue in the home. */
-    static RejectingRun run(ServiceContext context, RepairRequest request) {
+    RejectingRun run(RepairRequest request) {
         InputFile named = request.deadLetters();
         Path file = null;
         if (named != null && !RUN.matcher(request.run()).matches()) {
             context.requireSomewhere(Action.RUN_START);
             file = named.path();
         }
-        RunRecord run =
-                file == null
-                        ? ofId(context, request.run())
-                        : ofFile(context, request.pipeline(), file);
+        RunRecord run = file == null ? ofId(request.run()) : ofFile(request.pipeline(), file);
         context.require(Action.RUN_START, run.herd());
-        store(context, run.run(), file == null ? DeadLetterQueue.of(context, run).file() : file);
-        return RejectingRun.of(context, run);
+        store(
+                run.run(),
+                file == null ? DeadLetterQueue.of(context, storage.buckets(), run).file() : file);
+        return RejectingRun.of(context, storage, run);
     }
 
-    private static RunRecord ofId(ServiceContext context, String id) {
+    private RunRecord ofId(String id) {
         return new PastRuns(context)
                 .find(id)
                 .orElseThrow(() ->
@@ -63,14 +63,12 @@ final class RepairTarget {
                                 "list the runs with 'runi quarantine list'"));
     }
 
-    private static RunRecord ofFile(ServiceContext context, PipelineSource pipeline, Path file) {
+    private RunRecord ofFile(PipelineSource pipeline, Path file) {
         String run = first(file).run();
         if (!run.matches("[A-Za-z0-9-]+")) {
             throw notAQueue(file);
         }
-        return new PastRuns(context)
-                .find(run)
-                .orElseGet(() -> unknown(context, pipeline, run, file));
+        return new PastRuns(context).find(run).orElseGet(() -> unknown(pipeline, run, file));
     }
 
     private static DeadLetter first(Path file) {
@@ -94,16 +92,14 @@ final class RepairTarget {
     }
 
     /** Creates a record for a run that is known only from the file. */
-    private static RunRecord unknown(
-            ServiceContext context, PipelineSource pipeline, String run, Path file) {
+    private RunRecord unknown(PipelineSource pipeline, String run, Path file) {
         if (!pipeline.given()) {
             throw ServiceError.RUN_UNKNOWN.exception(
                     "run '" + run + "', which rejected the rows, was not found",
                     "specify its pipeline with --dag, or with --scenario and --contract");
         }
         try {
-            DagArchive archive =
-                    context.need(DagRegistry.class).admitOne(context.caller(), pipeline).archive();
+            DagArchive archive = registry.get().admitOne(context.caller(), pipeline).archive();
             String herd = archive.dag().herd();
             return new RunRecord(
                     run,
@@ -120,19 +116,19 @@ final class RepairTarget {
         }
     }
 
-    private static void store(ServiceContext context, String run, Path file) {
+    private void store(String run, Path file) {
         Path stored = DeadLetterQueue.stored(context, run);
         // The replicated copy prevails over the file, because an erasure may have changed only it.
         context.replica()
                 .change(
                         List.of(stored),
                         () -> {
-                            adopt(context, run, file, stored);
+                            adopt(run, file, stored);
                             return stored;
                         });
     }
 
-    private static void adopt(ServiceContext context, String run, Path file, Path stored) {
+    private void adopt(String run, Path file, Path stored) {
         try {
             if (!Files.exists(stored)) {
                 Ownership.createDirectories(DeadLetterQueue.folder(context));

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,14 +27,16 @@ import java.util.stream.Stream;
  * can contain personal values. A replay of rows that were rejected again starts with the same
  * changes.
  */
-final class RepairsFile {
+record RepairsFile(ServiceContext context, Supplier<Sealer> sealer) {
 
-    private RepairsFile() {}
+    RepairsFile(RejectingRun run) {
+        this(run.context(), run.storage().sealer());
+    }
 
     /** Stores the changes for a replay of a run's rows, and returns their digest. */
-    static String write(ServiceContext context, String run, RepairedSources repairs) {
+    String write(String run, RepairedSources repairs) {
         byte[] sealed =
-                context.need(Sealer.class)
+                sealer.get()
                         .seal(RepairedSources.place(run), Json.bytes(repairs))
                         .getBytes(StandardCharsets.US_ASCII);
         String digest = Sha256.hex(sealed);
@@ -42,16 +45,16 @@ final class RepairsFile {
     }
 
     /** Returns the changes that a run applied; none unless it was a replay. */
-    static RepairedSources of(ServiceContext context, RunRecord run) {
+    RepairedSources of(RunRecord run) {
         RowReplay replay = RejectingRun.replay(run);
         if (replay == null) {
             return new RepairedSources(new TreeMap<>());
         }
         context.files().require(FileKind.QUARANTINE, replay.repairs() + ".repairs");
-        Path file = file(context, replay);
+        Path file = file(replay);
         try {
             byte[] json =
-                    context.need(Sealer.class)
+                    sealer.get()
                             .unseal(
                                     RepairedSources.place(replay.run()),
                                     Files.readString(file, StandardCharsets.US_ASCII));
@@ -72,14 +75,13 @@ final class RepairsFile {
      * Returns the changes that a replay added to those of its parent, by source; none if they were
      * erased or have expired.
      */
-    static Map<String, Repairs.Change> added(
-            ServiceContext context, RunRecord parent, RunRecord replay) {
+    Map<String, Repairs.Change> added(RunRecord parent, RunRecord replay) {
         Map<String, Repairs.Change> added = new HashMap<>();
         if (Stream.of(parent, replay)
                 .flatMap(it -> Stream.ofNullable(RejectingRun.replay(it)))
-                .allMatch(it -> Files.exists(file(context, it)))) {
-            Map<String, Repairs> earlier = of(context, parent).bySource();
-            of(context, replay)
+                .allMatch(it -> Files.exists(file(it)))) {
+            Map<String, Repairs> earlier = of(parent).bySource();
+            of(replay)
                     .bySource()
                     .forEach((source, repairs) -> {
                         if (repairs.changes().size()
@@ -91,7 +93,7 @@ final class RepairsFile {
         return added;
     }
 
-    private static Path file(ServiceContext context, RowReplay replay) {
+    private Path file(RowReplay replay) {
         return DeadLetterQueue.folder(context).resolve(replay.repairs() + ".repairs");
     }
 }

@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A replay that was verified neither to lose nor to duplicate rows. */
@@ -65,15 +66,16 @@ public final class ReplayPlan {
      *
      * @throws RuninkException if rows would be lost, duplicated or confused
      */
-    public ReplayPlan(ServiceContext context, RepairRequest request, QueueIndex queues) {
+    public ReplayPlan(
+            ServiceContext context, RepairTarget target, RepairRequest request, QueueIndex queues) {
         this.context = context;
 
         Set<String> assigned = Assignments.parse(request.set()).keySet();
-        this.run = RepairTarget.run(context, request);
+        this.run = target.run(request);
         this.selection = RowSelection.of(request.filter(), run, queues);
         RunOrigin origin = run.run().origin();
         Optional<Dag> rejecting = run.dag();
-        this.archive = archive(context, request, run.run());
+        this.archive = archive(context, target.registry(), request, run.run());
         this.bindings = bindings();
         this.dag = bindings.effective(archive.dag());
         this.workspace = origin == null ? context.workspace().root() : Path.of(origin.workspace());
@@ -165,7 +167,11 @@ public final class ReplayPlan {
     }
 
     /** Returns the DAG to replay with. One of another herd would access that herd's data. */
-    static DagArchive archive(ServiceContext context, RepairRequest request, RunRecord run) {
+    static DagArchive archive(
+            ServiceContext context,
+            Supplier<DagRegistry> registry,
+            RepairRequest request,
+            RunRecord run) {
         if (!request.pipeline().given()) {
             DagArchive recorded = DagStore.known(context, run.dagDigest());
             DagStore.rejectInternal(recorded.dag());
@@ -175,7 +181,7 @@ public final class ReplayPlan {
         String herd = run.herd();
         // The connections of the rows are those of their herd, whichever environment is selected.
         DagArchive given =
-                context.need(DagRegistry.class)
+                registry.get()
                         .admitReplay(
                                 connected(run) ? context.caller().inHerd(herd) : context.caller(),
                                 new DagRegistry.ReplayAdmission(request.pipeline(), origin))
@@ -312,7 +318,7 @@ public final class ReplayPlan {
             String queue = new DatasetUri("json", rejections).toString();
             dag.nodes(Node.Dlq.class).forEach(it -> written.put(it.name(), queue));
         }
-        String digest = RepairsFile.write(context, parent(), repairs.all(workspace));
+        String digest = new RepairsFile(run).write(parent(), repairs.all(workspace));
         RowSet resolved =
                 route.anew() ? new RowSet.All() : selection.compact(rows.numbers(), corrected);
         return builder()

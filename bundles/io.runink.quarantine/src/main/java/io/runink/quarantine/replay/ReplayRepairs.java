@@ -69,7 +69,7 @@ final class ReplayRepairs {
         this.resolved = resolved;
         this.assignments = Assignments.parse(request.set());
         this.unchanged = request.unchanged();
-        this.earlier = RepairsFile.of(run.context(), run.run());
+        this.earlier = new RepairsFile(run).of(run.run());
         requireEarlierCorrections();
         Set<String> sources = new TreeSet<>(rows.steps().keySet());
         // Positions in files and in external systems have different meanings.
@@ -105,8 +105,7 @@ final class ReplayRepairs {
         int applied = Math.max(reported ? 1 : 0, RereadRows.of(run.context(), id).correctedRows());
         if (applied > 0
                 && correctedRows() > 0
-                && KeyedQueue.appliedBy(run.context(), id, KeyedSource.all(now), false).size()
-                        < applied) {
+                && KeyedQueue.appliedBy(run, KeyedSource.all(now)).size() < applied) {
             throw QuarantineError.SOURCE_CHANGED.exception(
                     "run '" + id + "' applied corrections that have since ended",
                     "read the rows again with a new run, and correct those that it rejects");
@@ -190,8 +189,7 @@ final class ReplayRepairs {
             return _ -> {};
         }
         Map<String, List<KeyedQueue.Row>> applied =
-                KeyedQueue.appliedBy(run.context(), run.run().run(), Map.of(name, source), false)
-                        .stream()
+                KeyedQueue.appliedBy(run, Map.of(name, source)).stream()
                         .collect(Collectors.groupingBy(KeyedQueue.Row::key));
         return (Map<RepairedColumn, @Nullable String> values) -> {
             for (KeyedQueue.Row row : source.key(values).map(applied::get).orElse(List.of())) {
