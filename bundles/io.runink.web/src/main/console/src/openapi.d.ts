@@ -2716,6 +2716,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/worker-restriction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Restrict workers to their runs
+         * @description Requires the action `node.write`. The equivalent command is `runi nodes restrict`.
+         */
+        put: operations["restrictWorkers"];
+        post?: never;
+        /**
+         * Trust workers again
+         * @description Requires the action `node.write`. The equivalent command is `runi nodes restrict`.
+         */
+        delete: operations["trustWorkers"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/workflows": {
         parameters: {
             query?: never;
@@ -4077,6 +4101,7 @@ export interface components {
         };
         NodeList: {
             members: components["schemas"]["NodeSummary"][];
+            restrictedWorkers: boolean;
         };
         NodeName: {
             node: string;
@@ -5290,6 +5315,9 @@ export interface components {
             run: string;
             /** Format: int32 */
             withdrawn: number;
+        };
+        WorkerRestriction: {
+            restrictedWorkers: boolean;
         };
         WorkflowDependency: {
             on: string;
@@ -10663,6 +10691,62 @@ export interface operations {
                 };
             };
             304: components["responses"]["notModified"];
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            default: components["responses"]["problem"];
+        };
+    };
+    restrictWorkers: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkerRestriction"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            default: components["responses"]["problem"];
+        };
+    };
+    trustWorkers: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkerRestriction"];
+                };
+            };
             400: components["responses"]["invalid"];
             401: components["responses"]["unauthenticated"];
             403: components["responses"]["denied"];
