@@ -98,6 +98,7 @@ final class IdentityIT {
                 .doesNotContain(Json.text(parse(issued.secret()).secret()).replace("\"", ""));
         assertOnlyValidTokensWork(worker);
         assertWorkerIsLimited(worker, one);
+        assertRestrictionHoldsAtEveryVoter(worker, one);
 
         List<RaftPeer> members = worker.members().others();
         for (RaftPeer member : members) {
@@ -113,6 +114,26 @@ final class IdentityIT {
         }
         await(() -> failure(worker::image).startsWith("RNK-BARN-032"));
         assertRefused("030", () -> NodeRemoval.remove(two, "w1", CHANGE));
+    }
+
+    /** A follower must not relay the command as its own. */
+    private void assertRestrictionHoldsAtEveryVoter(RaftBarn worker, RaftBarn voter)
+            throws Exception {
+        voter.identity().restriction().set(true);
+        assertRefused("084", () -> worker.submit(Samples.herd("denied")));
+        byte[] batch =
+                Json.bytes(
+                        Map.of("v", 9, "items", List.of(new Item("d", 1, Samples.herd("denied")))));
+        for (RaftPeer member : worker.members().others()) {
+            worker.raft().link().ask(member, batch).get();
+            await(() -> failure(() -> who(worker, member)).contains("is restricted"));
+        }
+        assertThat(voter.image().herds()).doesNotContainKey("denied");
+
+        voter.identity().restriction().set(false);
+        for (RaftPeer member : worker.members().others()) {
+            await(() -> failure(() -> who(worker, member)).isEmpty());
+        }
     }
 
     private void assertOnlyValidTokensWork(RaftBarn worker) throws IOException {

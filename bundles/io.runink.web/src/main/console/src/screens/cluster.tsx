@@ -79,8 +79,12 @@ function Workers({ restricted }: { restricted: boolean }) {
   const deed = { path: "worker-restriction", needs: "node.write", herd: "*" };
   return (
     <Section title="Workers" aside={restricted ? "restricted" : "trusted"}>
-      <p class="cost">{restricted ? "Workers can only execute the runs that are assigned to them." : "Workers accept commands, so a compromised worker can act as any user."}</p>
-      <Deeds deeds={[restricted ? { ...deed, does: "Trust workers", method: "DELETE", ask: "Let every worker act as any user again?" } : { ...deed, does: "Restrict workers", method: "PUT", ask: "Restrict all workers? Users must then use voting nodes." }]} />
+      <Table>
+        <tr>
+          <td class="cause">{restricted ? "Workers can only execute the runs that are assigned to them." : "Workers accept commands, so a compromised worker can act as any user."}</td>
+          <td><Deeds deeds={[restricted ? { ...deed, does: "Trust workers", method: "DELETE", ask: "Let every worker act as any user again?" } : { ...deed, does: "Restrict workers", method: "PUT", ask: "Restrict all workers? Users must then use voting nodes." }]} /></td>
+        </tr>
+      </Table>
     </Section>
   );
 }

@@ -128,7 +128,11 @@ public final class SharedDecisionLog implements DecisionLog {
                 .sorted(Comparator.comparing(it -> !leader.equals(Optional.of(it))))
                 .flatMap(it -> Requests.ask(link, it, topic, question).stream())
                 .findFirst()
-                .orElseThrow(() -> noSigner("no voting node signed for this worker"));
+                .orElseThrow(() ->
+                        noSigner(
+                                Facts.restrictsWorkers(barn.local()) && topic.equals(SIGN)
+                                        ? "this worker is restricted, so nothing is signed"
+                                        : "no voting node signed for this worker"));
     }
 
     @Override

@@ -103,7 +103,8 @@ final class RunFilterTest {
         assertThat(matching(RunStatus.COMPLETED, "", "", ""))
                 .containsExactly("20260107", "20260102-a");
         assertThat(matching(null, "look", "", "")).containsExactly("20260108");
-        assertThat(matching(null, "", "daily", "")).containsExactly("20260109", "20260107");
+        assertThat(matching(null, "", "daily", ""))
+                .containsExactly("20260109", "20260107", "20260101");
         assertThat(matching(null, "", "", "2026-01-01")).containsExactly("20260107", "20260106");
         assertThat(matching(RunStatus.FAILED, "orders", "daily", "2026-01-02"))
                 .containsExactly("20260109");
@@ -155,5 +156,31 @@ final class RunFilterTest {
 
     private List<String> causedBy(RunCause.@Nullable Kind trigger, String user) {
         return ids(list(new RunQuery("", "", null, "", "", "", false, 0, "", trigger, user)));
+    }
+
+    @Test
+    void aDeploymentListsItsOwnLastRunsWhateverTheBarnRetains() {
+        bench.runs.past.add(run(2, RunStatus.COMPLETED, "monthly", "quiet", "", "/work"));
+        RunRecord busy = run(3, RunStatus.COMPLETED, "events", "busy", "", "/work");
+        for (int i = 0; i < 1100; i++) {
+            bench.runs.past.add(
+                    new RunRecord(
+                            "20260103-" + i,
+                            "demo",
+                            "events",
+                            Samples.DIGEST,
+                            List.of(),
+                            busy.started().plusSeconds(i),
+                            busy.status(),
+                            List.of(),
+                            null,
+                            busy.origin()));
+        }
+
+        assertThat(matching(null, "", "quiet", "")).containsExactly("20260102");
+        assertThat(matching(null, "", "busy", ""))
+                .hasSize(1000)
+                .startsWith("20260103-1099")
+                .endsWith("20260103-100");
     }
 }

@@ -90,6 +90,7 @@ final class ContractDriftTest {
                         List.of(),
                         Instant.EPOCH,
                         origin));
+        bench.runs.records.addAll(bench.store.image().runs().values());
     }
 
     private ArrivedData.Arrival drift() {

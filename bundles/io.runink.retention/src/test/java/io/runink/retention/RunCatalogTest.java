@@ -141,8 +141,22 @@ final class RunCatalogTest {
                 default -> record(random.nextInt(5));
             }
             catalog = random.nextInt(3) == 0 ? TestRuns.catalog(home) : catalog;
-            compare(catalog, List.of(next(), any()));
+            compare(catalog, List.of(next(), random.nextBoolean() ? any() : reopened(any())));
         }
+    }
+
+    private static RunRecord reopened(RunRecord run) {
+        return new RunRecord(
+                run.run(),
+                run.herd(),
+                run.scenario(),
+                run.dagDigest(),
+                List.of(),
+                run.started(),
+                RunStatus.HELD,
+                List.of(),
+                null,
+                run.origin());
     }
 
     private void compare(RunCatalog catalog, List<RunRecord> recent) {

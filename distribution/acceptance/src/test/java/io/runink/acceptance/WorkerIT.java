@@ -173,6 +173,7 @@ final class WorkerIT {
                 .contains("RNK-CLI-083", "restricted");
         putSecret(worker).exits(4);
         assertThat(run(worker, "nodes list").exits(0).out()).contains("Workers are restricted");
+        assertThat(run(voter, "log list --denied").exits(0).out()).contains("DrainNode by node n2");
     }
 
     private void executesOnlyAssignedRuns() throws IOException {
@@ -194,7 +195,7 @@ final class WorkerIT {
         String run = runTickets();
 
         assertThat(voter.folder().resolve("parts/hours=3")).isNotEmptyDirectory();
-        assertThat(run(voter, "quarantine show " + run).exits(0).out()).contains("C10004");
+        assertThat(run(voter, "quarantine show " + run).exits(0).out()).contains("hours.at-least");
         assertThat(voter.home().resolve("lineage/" + run + ".jsonl"))
                 .content()
                 .contains("COMPLETE");

@@ -88,12 +88,12 @@ final class RequirementsTest {
     private static List<String> requirements(List<File> plugins) throws IOException {
         List<String> requirements = new ArrayList<>();
         requirements.add(identity("io.runink.cli"));
-        // Services.need is called with a class literal, which no manifest records.
+        // Services are looked up with a class literal, which no manifest records.
         House.all().stream()
                 .filter(it ->
                         it.getMethodCallsFromSelf().stream()
                                 .anyMatch(call ->
-                                        call.getName().equals("need")
+                                        call.getName().matches("need|lazy")
                                                 && call.getTargetOwner()
                                                         .getName()
                                                         .matches(LOOKUPS)))

@@ -132,15 +132,21 @@ public record PolicyEnforcement(
                         judged.leaf());
             }
             if (records.isEmpty()) {
-                return byWorker(worker, judged.decision());
+                return byWorker(worker, command, judged.decision());
             }
         }
-        return byWorker(worker, Decision.refuse(WorkerRights.denial(worker)));
+        return byWorker(worker, command, Decision.refuse(WorkerRights.denial(worker)));
     }
 
-    private Judged byWorker(String worker, Decision decision) {
+    private Judged byWorker(String worker, BarnCommand command, Decision decision) {
+        String type =
+                (command instanceof As as ? as.command() : command).getClass().getSimpleName();
         return judged(
-                decision, work(Policy.ALL, "node " + worker), clock.instant(), PLATFORM, PLATFORM);
+                decision,
+                work(Policy.ALL, type + " by node " + worker),
+                clock.instant(),
+                PLATFORM,
+                PLATFORM);
     }
 
     /**

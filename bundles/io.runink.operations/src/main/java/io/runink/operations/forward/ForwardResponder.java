@@ -1,6 +1,7 @@
 package io.runink.operations.forward;
 
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Facts;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.secret.Sealer;
@@ -84,12 +85,20 @@ public final class ForwardResponder implements NodeResponder {
 
     private String open(String worker) throws IOException {
         // Without a server, this process may exit in the middle of the call.
-        if (!services.kernel().server() || !sealer.get().ready()) {
-            throw new IOException("it has no master key or no server");
+        if (!services.kernel().server()) {
+            throw new IOException("its server is not running");
         }
         // The read is linearizable, in case this node has not yet applied the restriction.
-        if (Facts.restricts(worker, platformBarn.get().image())) {
+        BarnImage image = platformBarn.get().image();
+        if (Facts.restricts(worker, image)) {
             throw new IOException("worker '" + worker + "' is restricted");
+        }
+        // As with a local command, a voting node creates the cluster's first key when it needs one.
+        boolean first =
+                image.governance().vaults().isEmpty()
+                        && Facts.under(Sealer.SIGNING_KEYS, image).isEmpty();
+        if (!first && !sealer.get().ready()) {
+            throw new IOException("it has no master key");
         }
         Key key = new Key(worker, UUID.randomUUID().toString());
         calls.put(key, new Open(new Execution(services, admin), new AtomicBoolean(true)));

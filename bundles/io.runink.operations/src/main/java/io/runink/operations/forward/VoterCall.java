@@ -15,7 +15,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,7 +131,8 @@ final class VoterCall implements AutoCloseable {
     BackupContents backup(Caller caller, ClusterAdmin.BackupFile request) throws IOException {
         Path target = request.file().toAbsolutePath();
         if (Files.exists(target)) {
-            throw new FileAlreadyExistsException(target.toString(), null, "it already exists");
+            throw ServiceError.UNWRITABLE.exception(
+                    "file '" + target + "' already exists", "specify another file name");
         }
         Path temporary = Files.createTempFile(target.resolveSibling(""), ".backup", ".tmp");
         try (FileOutputStream out = new FileOutputStream(temporary.toFile());

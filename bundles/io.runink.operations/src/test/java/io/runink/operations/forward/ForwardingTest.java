@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.error.Problem;
 import io.runink.api.node.NodeLink;
@@ -35,13 +36,14 @@ final class ForwardingTest {
     private final InMemoryLinks links = new InMemoryLinks();
     private final List<Caller> callers = new CopyOnWriteArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
+    private final InMemoryBarn barn = new InMemoryBarn();
     private FakeServices voter;
     private Runnable work = () -> {};
 
     @BeforeEach
     void start() {
         voter = new FakeServices(new KernelInfo(home, home, true, Instant.EPOCH, "1"));
-        voter.add(Barn.class, this, InMemoryBarn::new);
+        voter.add(Barn.class, this, () -> barn);
         provide(Sealer.class, (_, _, _) -> true);
         provide(
                 SecretService.class,
@@ -125,6 +127,9 @@ final class ForwardingTest {
     void withoutAVoterThatHasTheKeyNothingExecutes() {
         provide(Sealer.class, (_, _, _) -> false);
         links.start("n1", List.of(new ForwardResponder(voter.provider())));
+        assertThat(detokenize()).as("before the cluster has a key").hasSize(1);
+        callers.clear();
+        Facts.update(barn, Sealer.SIGNING_KEYS + "k", _ -> "sealed");
 
         assertThatThrownBy(this::detokenize)
                 .hasMessageContainingAll(

@@ -49,7 +49,14 @@ public final class IndexedCatalog implements RunCatalog {
 
     @Override
     public Snapshot snapshot(Collection<RunRecord> recent) {
-        List<Month> all = months.current(_ -> true);
+        // After a restore, the history can have the end of a run that is open again.
+        List<RunRecord> open = recent.stream().filter(it -> !it.status().ended()).toList();
+        Set<String> days = open.stream().map(HistoryFiles::day).collect(Collectors.toSet());
+        Set<Long> ids = open.stream().map(it -> Block.hash(it.run())).collect(Collectors.toSet());
+        List<Month> all =
+                months.current(_ -> true).stream()
+                        .map(it -> it.without(days::contains, ids))
+                        .toList();
         return new IndexSnapshot(history, all, unrecorded(all, recent), this::read);
     }
 

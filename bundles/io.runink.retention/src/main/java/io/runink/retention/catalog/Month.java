@@ -74,6 +74,26 @@ record Month(
                                 .mapToObj(it::entry));
     }
 
+    /**
+     * Returns a copy without what {@link #find} finds. It is for queries, and must not be stored.
+     */
+    Month without(Predicate<String> days, Set<Long> ids) {
+        if (find(days, ids).findAny().isEmpty()) {
+            return this;
+        }
+        return new Month(
+                name,
+                generation,
+                saved,
+                files,
+                kinds,
+                blocks.stream()
+                        .map(block -> block.entries().filter(it -> !ids.contains(it.id())).toList())
+                        .filter(it -> !it.isEmpty())
+                        .map(Block::of)
+                        .toList());
+    }
+
     /** Returns the files that have an invalid line with a matching hash. */
     Stream<String> damaged(Predicate<Long> ids) {
         return files.entrySet().stream()

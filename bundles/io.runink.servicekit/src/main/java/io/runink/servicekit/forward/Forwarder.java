@@ -10,7 +10,7 @@ import io.runink.service.cluster.ClusterAdmin;
  */
 public interface Forwarder {
 
-    /** Returns whether this node is a worker that has no master key. */
+    /** Returns whether this node is a worker that has no master key, in an upgraded cluster. */
     boolean required();
 
     /** Executes a call at most once, and passes its warnings to the caller. */

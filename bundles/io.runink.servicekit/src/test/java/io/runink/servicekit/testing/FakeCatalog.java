@@ -18,12 +18,13 @@ public record FakeCatalog(List<RunRecord> history) implements RunCatalog {
 
     @Override
     public ListedRuns snapshot(Collection<RunRecord> recent) {
+        return new ListedRuns(union(recent, history).sorted(NEWEST_FIRST).toList());
+    }
+
+    private static Stream<RunRecord> union(
+            Collection<RunRecord> preferred, Collection<RunRecord> others) {
         Set<String> seen = new HashSet<>();
-        return new ListedRuns(
-                Stream.concat(history.stream(), recent.stream())
-                        .filter(it -> seen.add(it.run()))
-                        .sorted(NEWEST_FIRST)
-                        .toList());
+        return Stream.concat(preferred.stream(), others.stream()).filter(it -> seen.add(it.run()));
     }
 
     @Override
@@ -40,7 +41,7 @@ public record FakeCatalog(List<RunRecord> history) implements RunCatalog {
     public <K, V> Summary<K, V> summarize(
             RunAggregate<K, V> aggregate, Collection<RunRecord> recent) {
         Map<K, V> values = new HashMap<>();
-        snapshot(recent).runs().forEach(it -> aggregate.add(it, values));
+        union(history, recent).forEach(it -> aggregate.add(it, values));
         // The real catalog stores summaries as JSON.
         Map<K, V> stored = new HashMap<>();
         values.forEach((key, value) ->

@@ -16,7 +16,7 @@ public enum FileKind {
     HISTORY("history", "history", "history", Backup.INCLUDED, Erasure.WORDS),
     LINEAGE("lineage", "lineage", "lineage", Backup.INCLUDED, Erasure.WORDS),
     LOGS("logs", "logs/runs", "logs", Backup.INCLUDED, Erasure.WORDS),
-    PROFILES("profiles", "profiles", "", Backup.INCLUDED, Erasure.NOTHING),
+    PROFILES("profiles", "profiles", "", Backup.INCLUDED, Erasure.QUANTILES),
     QUARANTINE("quarantine", "quarantine", "quarantine", Backup.INCLUDED, Erasure.ROWS),
     ROWS("rows", "rows", "lineage", Backup.INCLUDED, Erasure.NOTHING),
     SHARED("shared", "shared", "", Backup.OMITTED, Erasure.NOTHING),
@@ -37,6 +37,9 @@ public enum FileKind {
 
         /** Personal values are overwritten in place. */
         WORDS,
+
+        /** The quantiles of personal columns are removed. */
+        QUANTILES,
 
         /** The person's rows are blanked. */
         ROWS
