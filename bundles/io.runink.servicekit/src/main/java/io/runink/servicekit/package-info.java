@@ -1,4 +1,4 @@
-/** What the implementations of services share: service lookup and access control. */
+/** Service lookup and access control, which all services share. */
 @Export
 @Version("1.0.0")
 @NullMarked

@@ -28,7 +28,7 @@ final class IndexedRuns {
 
     private static final int DAY_CHARS = 8;
 
-    /** What a run published. */
+    /** The outputs that a run published. */
     record Work(
             String herd, String pipeline, List<DatasetName> datasets, LineageTemplate template) {
         static Work of(FinalEvent end) {

@@ -29,7 +29,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Answers queries from an index of the history files. The files remain the only source of truth:
+ * Serves queries from an index of the history files. The files remain the only source of truth:
  * their writers do not know about the index, and each query first indexes what has changed.
  */
 @Component(service = {RunCatalog.class, IndexedCatalog.class})

@@ -44,7 +44,7 @@ public record HomeStore(ServiceContext context) {
         requireAll(path -> Stream.of(kinds).anyMatch(it -> it.contains(path)));
     }
 
-    /** Like {@link #require(FileKind...)}, for the files whose names contain a text. */
+    /** Like {@link #require(FileKind...)}, for the files whose names contain a string. */
     public void require(FileKind kind, String text) {
         requireAll(path -> kind.contains(path) && path.contains(text));
     }

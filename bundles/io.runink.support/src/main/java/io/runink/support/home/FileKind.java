@@ -31,7 +31,7 @@ public enum FileKind {
         OMITTED
     }
 
-    /** What the erasure of a person changes in the files of a kind. */
+    /** The effect of an erasure on the files of a kind. */
     public enum Erasure {
         NOTHING,
 
