@@ -79,8 +79,9 @@ public final class NodesCommand {
                         list,
                         () -> {
                             print(list.members(), session.console());
-                            if (list.members().stream()
-                                    .anyMatch(it -> it.role().equals("worker"))) {
+                            if (list.restrictedWorkers()
+                                    || list.members().stream()
+                                            .anyMatch(it -> it.role().equals("worker"))) {
                                 printTrust(list.restrictedWorkers());
                             }
                         });
