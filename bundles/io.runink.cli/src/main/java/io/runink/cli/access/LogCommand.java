@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, exports and verifies the decision log. */
 @Command(
         name = "log",
+        addMethodSubcommands = false,
         description = "List, export or verify the decision log.",
         synopsisSubcommandLabel = "(list | export | verify | keys)",
         footerHeading = "%nExample:%n",

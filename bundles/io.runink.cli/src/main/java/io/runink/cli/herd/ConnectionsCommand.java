@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and tests the connections that are stored with herds. */
 @Command(
         name = "connections",
+        addMethodSubcommands = false,
         description = {
             "List or test the named connections of an environment.",
             "",

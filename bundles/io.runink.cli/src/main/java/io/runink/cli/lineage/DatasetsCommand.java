@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and shows datasets. */
 @Command(
         name = "datasets",
+        addMethodSubcommands = false,
         description = "List and show the datasets that pipelines read and write.",
         synopsisSubcommandLabel = "(list | show | status)",
         footerHeading = "%nExample:%n",

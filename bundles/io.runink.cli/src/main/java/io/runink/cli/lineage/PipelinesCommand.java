@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and shows pipelines. */
 @Command(
         name = "pipelines",
+        addMethodSubcommands = false,
         description = "List and show pipelines that were recorded, deployed or run.",
         synopsisSubcommandLabel = "(list | show)",
         footerHeading = "%nExample:%n",

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, selects and removes the servers that the user has signed in to. */
 @Command(
         name = "context",
+        addMethodSubcommands = false,
         description = "Manage the servers that you have signed in to.",
         synopsisSubcommandLabel = "(list | use | remove)",
         footerHeading = "%nExample:%n",

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and shows running slices. */
 @Command(
         name = "slices",
+        addMethodSubcommands = false,
         description = {
             "List or show running slices.",
             "",

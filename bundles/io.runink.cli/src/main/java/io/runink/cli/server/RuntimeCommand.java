@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Locks, builds and lists runtimes. */
 @Command(
         name = "runtime",
+        addMethodSubcommands = false,
         description = "Lock and build the conda or Python environments of programs.",
         synopsisSubcommandLabel = "(lock | build | list)",
         footerHeading = "%nExample:%n",
