@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -43,6 +44,11 @@ public final class OutputErasure implements NodeResponder {
         public boolean personal(String word) {
             return !names.contains(word) && values.column(word) != null;
         }
+
+        /** Returns {@link #personal} for a search of many files in one thread. */
+        public Predicate<String> matcher() {
+            return values.matcher().and(it -> !names.contains(it));
+        }
     }
 
     private final Path home;
@@ -59,12 +65,12 @@ public final class OutputErasure implements NodeResponder {
     /** Erases on this node, and returns the number of lines. */
     public static int erase(Path home, HomeReplica replica, Request request) throws IOException {
         int lines = 0;
+        Predicate<String> personal = request.matcher();
         for (Path file : PersonalValues.files(directory(home))) {
             try {
                 if (!Files.isSymbolicLink(file)) {
                     lines +=
-                            ReplicatedFiles.mask(
-                                    replica, file, request::personal, TextRedactor::maskOutput);
+                            ReplicatedFiles.mask(replica, file, personal, TextRedactor::maskOutput);
                 }
             } catch (NoSuchFileException e) {
                 // The output has expired, or a run has printed more.

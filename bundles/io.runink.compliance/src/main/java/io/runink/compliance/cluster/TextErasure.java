@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -48,6 +49,7 @@ public final class TextErasure implements NodeResponder {
     public byte[] answer(byte[] question) throws IOException {
         OutputErasure.Request request = Json.read(question, OutputErasure.Request.class);
         int masked = OutputErasure.erase(home, replica, request);
+        Predicate<String> personal = request.matcher();
         for (FileKind kind : HOME) {
             for (Path file : PersonalValues.files(kind.in(home))) {
                 try {
@@ -55,7 +57,7 @@ public final class TextErasure implements NodeResponder {
                             Files.isSymbolicLink(file)
                                     ? 0
                                     : ReplicatedFiles.mask(
-                                            replica, file, request::personal, TextRedactor::mask);
+                                            replica, file, personal, TextRedactor::mask);
                 } catch (NoSuchFileException e) {
                     // The file was a rotated log, or a temporary file of a run.
                 }

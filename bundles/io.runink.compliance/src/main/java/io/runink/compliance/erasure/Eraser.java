@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -292,14 +293,14 @@ final class Eraser {
                         "text",
                         OutputErasure.directory(home).toString(),
                         OutputErasure.erase(home, context.replica(), request)));
+        Predicate<String> personal = request.matcher();
         for (Path file : PersonalValues.textFiles(context, TextErasure.HOME, WORKSPACE)) {
             if (Files.isSymbolicLink(file)) {
                 continue;
             }
             try {
                 int masked =
-                        ReplicatedFiles.mask(
-                                context.replica(), file, request::personal, TextRedactor::mask);
+                        ReplicatedFiles.mask(context.replica(), file, personal, TextRedactor::mask);
                 deleted(new Erasure.Deleted("text", file.toString(), masked));
             } catch (NoSuchFileException e) {
                 // The file was a rotated log, or a temporary file of a run.

@@ -17,16 +17,16 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,21 +41,30 @@ public record PersonalValues(String salt, Map<String, String> columns) {
     /** Shorter values match too many unrelated words. */
     public static final int LENGTH_MIN = 5;
 
+    /** Limits the memory for the words that have been tested. */
+    private static final int KNOWN_WORDS_MAX = 50_000;
+
+    private static final int KNOWN_LENGTH_MAX = 200;
+
     /** Excludes the delimiters of text, JSON and CSV. */
     private static final Pattern WORD = Pattern.compile("[^\\s\"'`,;:=<>()\\[\\]{}|\\\\]+");
 
     /** The Latin-1 characters that end a word. A table is much faster than the pattern. */
-    private static final BitSet SEPARATORS =
-            IntStream.range(0, 256)
-                    .filter(it -> !WORD.matcher(Character.toString(it)).matches())
-                    .collect(BitSet::new, BitSet::set, BitSet::or);
+    private static final boolean[] SEPARATORS = new boolean[256];
+
+    static {
+        for (int i = 0; i < SEPARATORS.length; i++) {
+            SEPARATORS[i] = !WORD.matcher(Character.toString(i)).matches();
+        }
+    }
 
     /** Splits a string into the words that are compared with values. */
     public static List<String> words(String text) {
         List<String> words = new ArrayList<>();
         int start = 0;
-        for (int end = 0; end <= text.length(); end++) {
-            if (end == text.length() || SEPARATORS.get(text.charAt(end))) {
+        char[] chars = text.toCharArray();
+        for (int end = 0; end <= chars.length; end++) {
+            if (end == chars.length || (chars[end] < SEPARATORS.length && SEPARATORS[chars[end]])) {
                 if (end > start) {
                     words.add(text.substring(start, end));
                 }
@@ -78,6 +87,23 @@ public record PersonalValues(String salt, Map<String, String> columns) {
         return word.length() < LENGTH_MIN || columns.isEmpty()
                 ? null
                 : columns.get(digest(word.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    /**
+     * Returns a test for the current values, for one thread. It remembers its results, because the
+     * files of a home repeat most words and each test is a digest.
+     */
+    public Predicate<String> matcher() {
+        Map<String, Boolean> known = new HashMap<>();
+        Function<String, Boolean> test = it -> column(it) != null;
+        return word -> {
+            if (known.size() >= KNOWN_WORDS_MAX) {
+                known.clear();
+            }
+            return (word.length() < LENGTH_MIN || word.length() > KNOWN_LENGTH_MAX)
+                    ? test.apply(word)
+                    : known.computeIfAbsent(word, test);
+        };
     }
 
     /** Returns whether a text, decoded as Latin-1, contains one of the values as a word. */
@@ -138,7 +164,7 @@ public record PersonalValues(String salt, Map<String, String> columns) {
                         @Override
                         public FileVisitResult visitFile(
                                 Path file, BasicFileAttributes attributes) {
-                            if (Files.isRegularFile(file)) {
+                            if (attributes.isRegularFile() || Files.isRegularFile(file)) {
                                 files.put(file.normalize(), attributes.lastModifiedTime());
                             }
                             return FileVisitResult.CONTINUE;

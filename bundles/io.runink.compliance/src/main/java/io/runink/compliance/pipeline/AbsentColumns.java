@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -44,7 +43,7 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
     private static final String NAMES =
             """
             class Names {
-                // The ID %s keeps a reused slice from sharing this set between scans.
+                // Each scan loads its own copy of this class.
                 static final Set<String> SEEN = java.util.concurrent.ConcurrentHashMap.newKeySet();
             }
             String name = fold(column);
@@ -116,8 +115,7 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
                         uri,
                         ROWS_MAX,
                         "return false;",
-                        NAMES.formatted(
-                                UUID.randomUUID(), PersonalValues.literals(format.structure())),
+                        NAMES.formatted(PersonalValues.literals(format.structure())),
                         format.options(),
                         true);
         List<String> seen;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +103,7 @@ public record LeakScan(
             Map<String, String> unsearched) {
         int searched = 0;
         long bytes = 0;
+        Predicate<String> personal = values.matcher();
         for (Path file : files) {
             String uri = DatasetName.of(file).uri();
             try {
@@ -114,7 +116,7 @@ public record LeakScan(
                                     + " MiB");
                     break;
                 }
-                Map<String, Integer> found = found(file, values);
+                Map<String, Integer> found = found(file, values, personal);
                 searched++;
                 if (!found.isEmpty()) {
                     leaks.add(new LeakedValues(context.workspace().shown(file), found));
@@ -128,13 +130,15 @@ public record LeakScan(
         return searched;
     }
 
-    private static Map<String, Integer> found(Path file, PersonalValues values) throws IOException {
+    private static Map<String, Integer> found(
+            Path file, PersonalValues values, Predicate<String> personal) throws IOException {
         Map<String, Integer> found = new TreeMap<>();
         Set<String> seen = new HashSet<>();
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             lines.forEach(line -> {
                 for (String word : PersonalValues.words(line)) {
-                    String column = seen.add(word) ? values.column(word) : null;
+                    String column =
+                            personal.test(word) && seen.add(word) ? values.column(word) : null;
                     if (column != null) {
                         found.merge(column, 1, Integer::sum);
                     }

@@ -55,6 +55,7 @@ public record PersonalDataAudit(
     /** Recognizes card numbers by their first digit, length and Luhn check digit. */
     private static final String CARD =
             """
+            if (value.length() < 13) return null;
             String digits = value.replaceAll("[ -]", "");
             if (!digits.matches("[2-6][0-9]{12,18}") || !value.matches("[0-9 -]+")) return null;
             int sum = 0;
