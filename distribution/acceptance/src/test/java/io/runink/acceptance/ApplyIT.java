@@ -29,37 +29,36 @@ final class ApplyIT {
         issuer = new TokenIssuer();
         server = new Runi(Files.createDirectory(temporary.resolve("server")));
         server.write("access/sign-in.toml", issuer.settings());
-        server.write("herds/farm/data/in.csv", "id\na\n");
+        server.write("herds/mill/data/in.csv", "id\na\n");
         server.write(
-                "farm.herd",
+                "mill.herd",
                 """
-                id = "farm"
+                id = "mill"
                 [policy]
                 isolation = "sandbox"
                 [grants]
                 commands = ["sh"]
                 """);
         server.write(
-                "farm.policy",
+                "mill.policy",
                 """
-                herd = "farm"
+                herd = "mill"
                 [[permit]]
                 who = ["client:ci"]
                 what = ["engineer", "herd.write"]
                 """);
-        job = new Runi(Files.createDirectory(temporary.resolve("job")));
         // Only so that its commands do not each start a kernel.
-        job.run("server", "start").exits(0);
+        job = SharedServer.in(Files.createDirectory(temporary.resolve("job")));
         job.with("RUNINK_TOKEN", issuer.token("ci"));
         start();
-        server.run("herd", "apply", "farm.herd").exits(0);
-        server.run("policy", "apply", "farm.policy").exits(0);
+        server.run("herd", "apply", "mill.herd").exits(0);
+        server.run("policy", "apply", "mill.policy").exits(0);
         job.write(
                 "contracts/Row.java",
                 """
                 import io.runink.api.Contract;
 
-                @Contract(id = "row", version = "1.0.0")
+                @Contract(id = "applied-row", version = "1.0.0")
                 record Row(String id) {}
                 """);
         job.write("scripts/copy.sh", "cat\n");
@@ -68,7 +67,7 @@ final class ApplyIT {
     @AfterEach
     void stop() {
         server.run("server", "stop");
-        job.run("server", "stop");
+
         issuer.close();
     }
 
@@ -78,9 +77,9 @@ final class ApplyIT {
                 "environments/prod.toml",
                 """
                 server = "%s"
-                herd = "farm"
+                herd = "mill"
                 [connections.data]
-                address = "herds/farm/data"
+                address = "herds/mill/data"
                 """
                         .formatted(status().path("http").asText()));
     }
@@ -142,7 +141,7 @@ final class ApplyIT {
         String run =
                 job.run("deployments", "run", "copy-one", "--env", "prod").exits(0).out().strip();
         server.run("runs", "show", run, "--wait", "60s").exits(0);
-        assertThat(server.folder().resolve("herds/farm/data/one-old.csv")).hasContent("id\na");
+        assertThat(server.folder().resolve("herds/mill/data/one-old.csv")).hasContent("id\na");
     }
 
     /** Kills the server when it begins to store the new DAGs. */

@@ -68,6 +68,7 @@ final class AssumedRoleIT {
                         .with("AWS_ACCESS_KEY_ID", "NODE")
                         .with("AWS_SECRET_ACCESS_KEY", "secret of the node");
         runi.run("server", "start").exits(0);
+        CheapSlices.startOnDemand(runi);
     }
 
     @AfterEach

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,12 +22,25 @@ final class BadInputTest {
 
     @TempDir Path temporary;
 
+    private static Path example;
+
     private Runi runi;
+
+    @BeforeAll
+    static void createExample(@TempDir Path root) throws IOException {
+        example = Files.createDirectory(root.resolve("example"));
+        Trade.workspace(SharedServer.in(example));
+    }
 
     @BeforeEach
     void prepare() throws IOException {
-        Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        runi = Trade.workspace(SharedServer.in(folder));
+        Path folder = temporary.resolve("workspace");
+        try (Stream<Path> files = Files.walk(example)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(example.relativize(file)));
+            }
+        }
+        runi = SharedServer.in(folder);
     }
 
     static Stream<Arguments> scenarios() {

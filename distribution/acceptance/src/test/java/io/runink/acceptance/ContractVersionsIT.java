@@ -52,7 +52,10 @@ final class ContractVersionsIT {
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        // Later classes need the shared server.
+        if (runi.home().startsWith(root)) {
+            runi.run("server", "stop");
+        }
     }
 
     private void workspace() throws IOException {
@@ -61,8 +64,12 @@ final class ContractVersionsIT {
         runi.run("herd", "init", "shop", "--empty").exits(0);
         // DatabaseReplicationIT covers drift in processes.
         TestHerd.inThreads(runi, "herd/shop.herd");
+        compile("shop");
+    }
+
+    private void compile(String herd) throws IOException {
         runi.write("Payment.java", PAYMENT);
-        runi.write("payments.dsl", SCENARIO);
+        runi.write("payments.dsl", SCENARIO.replace("shop", herd));
         runi.write("payments.csv", "payment_id,currency,amount,iban\na,EUR,5.00,DE1\nb,,x,DE2\n");
         runi.run("compile", "--scenario", "payments.dsl", "--out", "payments.jar").exits(0);
     }
@@ -114,16 +121,22 @@ final class ContractVersionsIT {
 
     @Test
     void driftIsNamedAndTheContractThatWouldFitIsOne() throws IOException {
-        workspace();
+        TestHerd herd =
+                TestHerd.in(Files.createDirectory(root.resolve("shop")))
+                        .inThreads()
+                        .strict()
+                        .apply();
+        runi = herd.runi();
+        compile(herd.name());
         JsonNode drift =
-                runi.run("contract", "drift", "payment", "payments.csv", "--adopt", "--json")
+                herd.run("contract", "drift", "payment", "payments.csv", "--adopt", "--json")
                         .exits(1)
                         .json();
         assertThat(texts(drift.path("drifts"), "what")).containsExactly("nullability", "type");
         assertThat(drift.path("proposed").asText()).isEqualTo("2.0.0");
         String written = drift.path("written").asText();
         JsonNode fits =
-                runi.run("contract", "drift", written, "payments.csv", "--json").exits(0).json();
+                herd.run("contract", "drift", written, "payments.csv", "--json").exits(0).json();
         assertThat(fits.path("drifts")).isEmpty();
     }
 }

@@ -85,32 +85,35 @@ final class HerdDemandIT {
     void whatWasCompiledElsewhereIsNeitherRunNorDeployed() {
         Runi elsewhere =
                 new Runi(runi.folder()).with("RUNINK_HOME", temporary.resolve("home").toString());
-        for (String scenario : new String[] {"copy", "cards"}) {
-            elsewhere
-                    .run(
-                            "compile",
-                            "--scenario",
-                            "ward.dsl",
-                            "--name",
-                            scenario,
-                            "--out",
-                            "ward.jar")
-                    .exits(0);
+        try (DedicatedServer _ = new DedicatedServer(elsewhere)) {
+            for (String scenario : new String[] {"copy", "cards"}) {
+                elsewhere
+                        .run(
+                                "compile",
+                                "--scenario",
+                                "ward.dsl",
+                                "--name",
+                                scenario,
+                                "--out",
+                                "ward.jar")
+                        .exits(0);
 
-            assertThat(run("--dag", "ward.jar").exits(4).codes()).containsExactly("RNK-PLAN-009");
-            assertThat(
-                            runi.run(
-                                            "deploy",
-                                            "--dag",
-                                            "ward.jar",
-                                            "--name",
-                                            "ward",
-                                            "--every",
-                                            "hour",
-                                            "--json")
-                                    .exits(4)
-                                    .codes())
-                    .containsExactly("RNK-PLAN-009");
+                assertThat(run("--dag", "ward.jar").exits(4).codes())
+                        .containsExactly("RNK-PLAN-009");
+                assertThat(
+                                runi.run(
+                                                "deploy",
+                                                "--dag",
+                                                "ward.jar",
+                                                "--name",
+                                                "ward",
+                                                "--every",
+                                                "hour",
+                                                "--json")
+                                        .exits(4)
+                                        .codes())
+                        .containsExactly("RNK-PLAN-009");
+            }
         }
         assertThat(runi.folder().resolve("out.csv")).doesNotExist();
     }

@@ -32,6 +32,7 @@ final class HostilePluginIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         Files.writeString(runi.folder().resolve("lines.txt"), "one\ntwo\n");
         runi.run("server", "start").exits(0);
+        CheapSlices.startOnDemand(runi);
     }
 
     @AfterAll

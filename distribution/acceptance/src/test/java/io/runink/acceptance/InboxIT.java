@@ -18,15 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Local files with {@code since="modified"} are loaded once for each consumer. */
 final class InboxIT {
 
+    private static final String ENGINE = "inbox";
+
     @TempDir static Path temporary;
 
     private static Runi runi;
+    private static TestHerd herd;
 
     @BeforeAll
     static void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        DedicatedServer.start(runi);
-        TestHerd.named("inbox", runi).grant("engines", "parts").apply();
+        runi = SharedServer.in(Files.createDirectory(temporary.resolve("workspace")));
+        herd = TestHerd.in(runi.folder()).grant("engines", ENGINE).apply();
         runi.write(
                 "Item.java",
                 """
@@ -37,9 +39,12 @@ final class InboxIT {
                 """);
     }
 
+    /** Other classes share the server. Each of these exists only if its test has run. */
     @AfterAll
-    static void stop() {
-        runi.run("server", "stop");
+    static void remove() {
+        runi.run("engine", "remove", ENGINE);
+        herd.run("deployments", "remove", "own");
+        herd.run("deployments", "remove", "all");
     }
 
     private static void scenario(String name, String source) throws IOException {
@@ -47,13 +52,14 @@ final class InboxIT {
                 name + ".dsl",
                 """
                 @contract("Item.java")
+                @herd("%3$s")
                 Feature: inbox
                 Scenario: %1$s
                   @source(%2$s, contract="Item", name="in")
                   @sink("csv://%1$s/out/", mode="append", name="out")
                   @dlq("json://%1$s/rejected/", mode="append")
                 """
-                        .formatted(name, source));
+                        .formatted(name, source, herd.name()));
     }
 
     private static Runi.Result run(String name, String... more) {
@@ -93,15 +99,15 @@ final class InboxIT {
     @Test
     void anEngineReadsOnlyTheNewFiles() throws IOException {
         String staging = temporary.resolve("staging").toString();
-        runi.run("engine", "add", "parts", "local:2", "--staging", staging).exits(0);
+        runi.run("engine", "add", ENGINE, "local:2", "--staging", staging).exits(0);
         scenario("engine", "\"json://engine/in/\", since=\"modified\"");
         runi.write("engine/in/a.json", "{\"id\": 1}\n");
         run("engine").exits(0);
         runi.write("engine/in/b.json", "{\"id\": 2}\n");
         runi.write("engine/in/c.json", "{\"id\": 3}\n");
-        run("engine", "--on", "parts").exits(0);
+        run("engine", "--on", ENGINE).exits(0);
 
-        assertThat(run("engine", "--on", "parts").exits(0).out()).contains("nothing is new");
+        assertThat(run("engine", "--on", ENGINE).exits(0).out()).contains("nothing is new");
         assertThat(ids("engine/out")).containsExactlyInAnyOrder("1", "2", "3");
     }
 

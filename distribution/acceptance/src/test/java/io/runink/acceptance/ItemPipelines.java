@@ -2,9 +2,13 @@ package io.runink.acceptance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.runink.connector.postgres.PostgresServer;
+import io.runink.relational.Connections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +30,9 @@ abstract class ItemPipelines {
     private static DedicatedServer server;
     private static int herds;
 
+    /** For the hundreds of changes of a history, which cost less than their logins would. */
+    private static Connection connection;
+
     @TempDir Path folder;
     final PostgresServer database = PostgresServer.shared();
     final Map<Integer, Integer> amounts = new TreeMap<>();
@@ -34,13 +41,15 @@ abstract class ItemPipelines {
     private int version;
 
     @BeforeAll
-    static void start() {
+    static void start() throws SQLException {
+        connection = PostgresServer.shared().connect();
         server = new DedicatedServer(new Runi(home));
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws SQLException {
         server.close();
+        connection.close();
     }
 
     @BeforeEach
@@ -97,15 +106,17 @@ abstract class ItemPipelines {
 
     void put(int id, int amount) throws Exception {
         amounts.put(id, amount);
-        database.execute(
-                "DELETE FROM k.source WHERE id = " + id,
-                "INSERT INTO k.source VALUES (%d, %d, %d)".formatted(id, amount, ++version));
-        // A changed row moves, so that lines do not identify rows.
-        List<String> rows =
-                database.query(
-                        "SELECT concat_ws(',', id, amount, version) FROM k.source ORDER BY"
-                                + " version");
-        runi.write("in.csv", "id,amount,version\n" + String.join("\n", rows) + "\n");
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM k.source WHERE id = " + id);
+            statement.execute(
+                    "INSERT INTO k.source VALUES (%d, %d, %d)".formatted(id, amount, ++version));
+            // A changed row moves, so that lines do not identify rows.
+            String select =
+                    "SELECT concat_ws(',', id, amount, version) FROM k.source ORDER BY version";
+            List<String> rows =
+                    Connections.list(statement.executeQuery(select), it -> it.getString(1));
+            runi.write("in.csv", "id,amount,version\n" + String.join("\n", rows) + "\n");
+        }
     }
 
     JsonNode load(String... options) {

@@ -132,6 +132,7 @@ final class LibraryNetworkIT {
                         "127.0.0.1 localhost db.example.org other.example.org\n");
         Runi runi = new Runi(Files.createDirectory(root.resolve("server")));
         node = new DedicatedServer(runi.with("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts));
+        CheapSlices.startOnDemand(runi);
         Path connector = TestPluginCompiler.connector(root, "web", "1.0.0", MODULE, CONNECTOR);
         runi.run("plugin", "install", connector.toString()).exits(0);
     }

@@ -21,7 +21,9 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,14 +126,27 @@ final class NetworkIT {
 
     @TempDir Path temporary;
 
+    private static DedicatedServer node;
+
     private Runi runi;
     private ServerSocket server;
     private String declared;
 
+    @BeforeAll
+    static void start(@TempDir Path root) throws IOException {
+        Runi runi = new Runi(Files.createDirectory(root.resolve("server")));
+        node = new DedicatedServer(runi);
+        runi.run("plugin", "install", connector(root).toString()).exits(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        DedicatedServer.start(runi);
+        runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
         server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         declared = "127.0.0.1:" + server.getLocalPort();
         Thread.ofPlatform().daemon().name("shouting").start(this::shout);
@@ -151,13 +166,11 @@ final class NetworkIT {
                   @sink("json://out/greetings.json")
                 """
                         .replace("HOST", declared));
-        runi.run("plugin", "install", connector().toString()).exits(0);
     }
 
     @AfterEach
     void close() throws IOException {
         server.close();
-        runi.run("server", "stop");
     }
 
     /** Echoes one line per connection in uppercase. */
@@ -184,7 +197,7 @@ final class NetworkIT {
         TestHerd.named("outgoing", runi).grant("commands", "python3").grant("hosts", host).apply();
     }
 
-    private Path connector() throws IOException {
+    private static Path connector(Path temporary) throws IOException {
         Path sources = Files.createDirectories(temporary.resolve("ask/com/example/ask"));
         Path module = Files.writeString(temporary.resolve("ask/module-info.java"), MODULE);
         Path source = Files.writeString(sources.resolve("Ask.java"), CONNECTOR);

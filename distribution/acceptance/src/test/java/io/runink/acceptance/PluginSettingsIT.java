@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +29,7 @@ final class PluginSettingsIT {
         zoo = TestHerd.named("zoo", runi).inProcesses().apply();
         runi.run("plugin", "install", LimitPlugin.build(folder, 9)).exits(0);
         LimitPlugin.pipeline(runi);
+        passTwoRows();
     }
 
     @AfterAll
@@ -37,8 +37,7 @@ final class PluginSettingsIT {
         runi.run("server", "stop");
     }
 
-    @BeforeEach
-    void passTwoRows() {
+    private static void passTwoRows() {
         shell("config-set limit rows 2").exits(0);
     }
 
@@ -79,13 +78,17 @@ final class PluginSettingsIT {
         String run = farm.complete("limit.dsl").required("run").asText();
         shell("config-set limit rows 4").exits(0);
 
-        JsonNode receipt = runi.run("runs", "receipt", run).exits(0).json();
-        assertThat(Base64.getDecoder().decode(receipt.required("payload").asText()))
-                .asString(StandardCharsets.UTF_8)
-                .contains("\"acme.limit/rows\":\"2\"");
-        assertThat(runi.run("runs", "show", run).out()).contains("acme.limit/rows = 2");
-        assertThat(runi.run("runs", "repeat", run).exits(0).out()).contains("the same results");
-        assertThat(written(farm)).isEqualTo(4);
+        try {
+            JsonNode receipt = runi.run("runs", "receipt", run).exits(0).json();
+            assertThat(Base64.getDecoder().decode(receipt.required("payload").asText()))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("\"acme.limit/rows\":\"2\"");
+            assertThat(runi.run("runs", "show", run).out()).contains("acme.limit/rows = 2");
+            assertThat(runi.run("runs", "repeat", run).exits(0).out()).contains("the same results");
+            assertThat(written(farm)).isEqualTo(4);
+        } finally {
+            passTwoRows();
+        }
     }
 
     @Test
@@ -128,6 +131,8 @@ final class PluginSettingsIT {
 
     @Test
     void theDecisionLogShowsAChangeInTheShell() {
+        passTwoRows();
+
         assertThat(runi.run("log", "list").exits(0).out())
                 .containsPattern("owner .*config:acme.limit/rows");
     }

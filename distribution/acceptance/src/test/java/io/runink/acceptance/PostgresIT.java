@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,16 +16,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** Governed trades from table to table, through an unmodified driver in isolated slices. */
 final class PostgresIT {
 
-    @TempDir Path temporary;
+    private static TradeTables tables;
+    private static Runi runi;
+    private static String contract;
 
-    private TradeTables tables;
-    private Runi runi;
-
-    @BeforeEach
-    void prepare() throws Exception {
+    /** Defines the herd once, because each definition retires its slices. */
+    @BeforeAll
+    static void prepare(@TempDir Path temporary) throws Exception {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
         tables = TradeTables.in(SharedServer.in(folder));
         runi = tables.runi;
+        contract = Files.readString(folder.resolve(Trade.CONTRACT));
+    }
+
+    @BeforeEach
+    void reset() throws Exception {
+        tables.write(Trade.CONTRACT, contract);
+        tables.empty();
     }
 
     private void synth(int rows) throws Exception {
@@ -145,6 +153,10 @@ final class PostgresIT {
     void aHostThatTheHerdDoesNotGrantIsNotReached() throws Exception {
         tables.compile().exits(0);
         tables.herd.grant("hosts").apply();
-        assertThat(tables.run().exits(4).codes()).contains("RNK-PLAN-008");
+        try {
+            assertThat(tables.run().exits(4).codes()).contains("RNK-PLAN-008");
+        } finally {
+            tables.herd.grant("hosts", "localhost:" + tables.server.port()).apply();
+        }
     }
 }

@@ -15,7 +15,7 @@ final class ReferenceTest {
 
     @Test
     void theReferenceIsWhatTheDistributionSays() throws IOException {
-        Runi runi = new Runi(Files.createDirectory(root.resolve("empty")));
+        Runi runi = SharedServer.in(Files.createDirectory(root.resolve("empty")));
         String says = runi.run("reference").exits(0).out();
         Path file = Path.of("../../docs/reference/language.md");
         if (Boolean.getBoolean("reference.update")) {

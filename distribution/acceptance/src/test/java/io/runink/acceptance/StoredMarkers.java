@@ -13,7 +13,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,6 +36,9 @@ final class StoredMarkers {
     private static final Pattern ENCODED =
             Pattern.compile("eyJ[A-Za-z0-9+/](?:[A-Za-z0-9+/]{4})++");
 
+    /** By the content of a file. Most files are unchanged since the previous search. */
+    private static final Map<String, List<String>> PARQUET_ROWS = new HashMap<>();
+
     private final Pattern marker;
     private final SortedMap<String, Set<String>> byPlace = new TreeMap<>();
 
@@ -49,9 +56,11 @@ final class StoredMarkers {
                 .results()
                 .forEach(
                         it -> byPlace.computeIfAbsent(place, _ -> new TreeSet<>()).add(it.group()));
-        ENCODED.matcher(text)
-                .results()
-                .forEach(it -> searchBytes(place, Base64.getDecoder().decode(it.group())));
+        if (text.contains("eyJ")) {
+            ENCODED.matcher(text)
+                    .results()
+                    .forEach(it -> searchBytes(place, Base64.getDecoder().decode(it.group())));
+        }
     }
 
     private void searchBytes(String place, byte[] bytes) {
@@ -75,21 +84,33 @@ final class StoredMarkers {
         }
     }
 
+    private static List<String> parquetRows(String path) throws SQLException {
+        List<String> texts = new ArrayList<>();
+        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
+                Statement statement = duckdb.createStatement();
+                ResultSet rows =
+                        statement.executeQuery(
+                                "SELECT t::text FROM read_parquet('"
+                                        + path
+                                        + "', hive_partitioning = false) t")) {
+            while (rows.next()) {
+                texts.add(rows.getString(1));
+            }
+        }
+        return texts;
+    }
+
     private void searchFile(String path) throws IOException, SQLException {
         byte[] bytes = Files.readAllBytes(Path.of(path));
         searchBytes(path, bytes);
         if (path.endsWith(".parquet")) {
-            try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
-                    Statement statement = duckdb.createStatement();
-                    ResultSet rows =
-                            statement.executeQuery(
-                                    "SELECT t::text FROM read_parquet('"
-                                            + path
-                                            + "', hive_partitioning = false) t")) {
-                while (rows.next()) {
-                    searchText(path, rows.getString(1));
-                }
+            String content = new String(bytes, StandardCharsets.ISO_8859_1);
+            List<String> rows = PARQUET_ROWS.get(content);
+            if (rows == null) {
+                rows = parquetRows(path);
+                PARQUET_ROWS.put(content, rows);
             }
+            rows.forEach(it -> searchText(path, it));
         } else if (path.endsWith(".jar")) {
             try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
                 while (zip.getNextEntry() != null) {

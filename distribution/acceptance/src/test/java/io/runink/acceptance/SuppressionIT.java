@@ -323,22 +323,23 @@ final class SuppressionIT {
 
     @Test
     void theTasksOfAnEngineSuppressTheRows() throws IOException {
-        Runi own = new Runi(folder).with("XDG_CONFIG_HOME", folder.resolve("config").toString());
-        try (DedicatedServer _ = new DedicatedServer(own)) {
-            start(TestHerd.named("club", own).grant("engines", "parts"));
-            String staging = folder.resolve("staging").toString();
-            runi.run("engine", "add", "parts", "local:2", "--staging", staging, "--parts", "2")
-                    .exits(0);
+        String engine = "suppressing";
+        start(TestHerd.in(folder).grant("engines", engine));
+        String staging = folder.resolve("staging").toString();
+        runi.run("engine", "add", engine, "local:2", "--staging", staging, "--parts", "2").exits(0);
+        try {
             herd.complete("ages.dsl");
             erase("42");
 
-            JsonNode report = herd.complete("ages.dsl", "--on", "parts");
+            JsonNode report = herd.complete("ages.dsl", "--on", engine);
 
             assertThat(lines("ages.csv")).containsExactly("age", "20");
             assertThat(report.at("/balance/nodes/0/filtered/rows").asInt()).isEqualTo(2);
             assertThat(report.path("warnings").toString())
                     .containsOnlyOnce("RNK-SLICE-053")
                     .contains("suppressed rows of erased persons");
+        } finally {
+            runi.run("engine", "remove", engine).exits(0);
         }
     }
 

@@ -107,6 +107,11 @@ final class WhyNotIT {
                 .exits(0);
     }
 
+    private void run(TestHerd herd, String scenario) throws IOException {
+        runi.write("features/it.dsl", scenario);
+        herd.complete("features/it.dsl");
+    }
+
     private JsonNode ask(String... words) {
         return runi.run(Trade.concat(words, "why-not", "--json")).exits(0).json();
     }
@@ -210,6 +215,8 @@ final class WhyNotIT {
 
     @Test
     void typedValuesAreFoundInEveryFormat() throws IOException {
+        // The other tests cover searches in processes, and ParquetTest its connector.
+        TestHerd herd = TestHerd.in(runi.folder()).inThreads().apply();
         String row = "{\"number\":%s,\"day\":\"%s\",\"amount\":%s,\"at\":\"%s\"}\n";
         runi.write("contracts/Books.java", BOOKS);
         runi.write(
@@ -220,7 +227,7 @@ final class WhyNotIT {
         // The first scenario reads JSON, and writes the Parquet file that the second one reads.
         for (String scenario :
                 List.of(PACK, KEEP.formatted("parquet://typed.parquet", "Typed", ""))) {
-            run(scenario);
+            run(herd, scenario);
             for (String asked :
                     List.of(
                             "number=1042",
@@ -236,7 +243,7 @@ final class WhyNotIT {
 
         runi.write("written.csv", "a;7;31.01.2026;1,00\n b ;1042;21.12.2026;1.234,50\n");
         String form = ", header-line=0, dates=\"dd.MM.yyyy\", decimal=\",\"";
-        run(KEEP.formatted("csv://written.csv", "Written", form));
+        run(herd, KEEP.formatted("csv://written.csv", "Written", form));
         for (String asked :
                 List.of(
                         "text=b",
