@@ -47,6 +47,18 @@ public record RunnerCommand(Path lib, String uri, String home) {
                     "-XX:Tier4CompileThreshold=150000",
                     "-XX:Tier4BackEdgeThreshold=400000");
 
+    /** The JVM uses the class cache of slices only if these are the options it was trained with. */
+    static final List<String> SLICE_MODULE_OPTIONS =
+            List.of(
+                    "--add-opens=java.base/java.nio=io.runink.arrow",
+                    "--add-opens=java.base/java.io=io.runink.posix",
+                    "--enable-native-access=io.runink.posix,io.runink.arrow,io.runink.duckdb",
+                    "--add-modules=io.runink.cel,io.runink.spill,io.runink.duckdb,"
+                            + "io.runink.relational,java.net.http,java.sql,jdk.net");
+
+    /** An optional Java argument file in the engine's directory, for the client process. */
+    private static final String OPTIONS_FILE = "conf/runink-jvm.options";
+
     /**
      * Connects to the engine.
      *
@@ -94,6 +106,41 @@ public record RunnerCommand(Path lib, String uri, String home) {
     }
 
     private List<String> command(String run) throws IOException {
+        boolean local = uri.startsWith("local:");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // The JVM's warnings, such as those about a stale cache, would corrupt the responses.
+        command.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
+        command.add("--sun-misc-unsafe-memory-access=allow");
+        command.addAll(local ? localOptions() : clientOptions());
+        if (!home.isEmpty() && Files.isReadable(Path.of(home, OPTIONS_FILE))) {
+            command.add("@" + Path.of(home, OPTIONS_FILE));
+        }
+        command.add(
+                local
+                        ? "--module=io.runink.slice/io.runink.slice.LocalRunnerMain"
+                        : RunnerMain.class.getName());
+        command.addAll(List.of(uri, home, run));
+        return command;
+    }
+
+    /**
+     * A local engine has no libraries of its own, so it starts like a slice, from the same cache.
+     */
+    private List<String> localOptions() {
+        List<String> options = new ArrayList<>(TASK_COMPILER_OPTIONS);
+        Path cache = lib.resolve("process.aot");
+        if (Files.isReadable(cache)) {
+            options.add("-XX:AOTCache=" + cache);
+            options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
+        }
+        options.addAll(SLICE_MODULE_OPTIONS);
+        options.add("-Darrow.allocation.manager.type=Unsafe");
+        options.addAll(List.of("-p", lib.resolve("slice").toString()));
+        return options;
+    }
+
+    private List<String> clientOptions() throws IOException {
         List<String> paths = new ArrayList<>();
         Path runners = lib.resolve("engines");
         if (Files.isDirectory(runners)) {
@@ -106,25 +153,16 @@ public record RunnerCommand(Path lib, String uri, String home) {
             paths.add(Path.of(home, "jars", "*").toString());
             paths.add(Path.of(home, "conf").toString());
         }
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (uri.startsWith("local:")) {
-            command.addAll(TASK_COMPILER_OPTIONS);
-        } else {
-            // The client only forwards files and results, and has no hot code, so the optimizing
-            // compiler would waste CPU time.
-            command.addAll(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        }
-        OPENED.forEach(it -> command.add("--add-opens=java.base/" + it + "=ALL-UNNAMED"));
-        command.add("--sun-misc-unsafe-memory-access=allow");
-        command.add("--enable-native-access=ALL-UNNAMED");
-        command.add("-Djdk.reflect.useDirectMethodHandle=false");
-        command.add("-cp");
-        command.add(String.join(File.pathSeparator, paths));
-        command.add(RunnerMain.class.getName());
-        command.add(uri);
-        command.add(home);
-        command.add(run);
-        return command;
+        // The client only forwards files and results, and has no hot code, so the optimizing
+        // compiler would waste CPU time.
+        List<String> options =
+                new ArrayList<>(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        // Otherwise, loading Spark's classes causes several full collections.
+        options.add("-XX:MetaspaceSize=256m");
+        OPENED.forEach(it -> options.add("--add-opens=java.base/" + it + "=ALL-UNNAMED"));
+        options.add("--enable-native-access=ALL-UNNAMED");
+        options.add("-Djdk.reflect.useDirectMethodHandle=false");
+        options.addAll(List.of("-cp", String.join(File.pathSeparator, paths)));
+        return options;
     }
 }

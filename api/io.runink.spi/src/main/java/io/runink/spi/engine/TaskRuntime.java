@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The entry point through which an engine runs platform code. That code is loaded by a class loader
@@ -35,6 +36,7 @@ public final class TaskRuntime {
 
     private static final String PLUGINS = "plugins";
     private static final String SEPARATOR = "\0";
+    private static final String ENTRY_MODULE = "io.runink.slice";
     private static final String ENTRY = "io.runink.slice.TaskMain";
 
     /** The maximum number of platform versions cached in one engine process. */
@@ -200,6 +202,11 @@ public final class TaskRuntime {
     }
 
     private static Class<?> entry(String runtime) throws IOException, ReflectiveOperationException {
+        // The process of a local engine starts from the jars that the runtime is a copy of.
+        Optional<Module> own = ModuleLayer.boot().findModule(ENTRY_MODULE);
+        if (own.isPresent()) {
+            return Class.forName(ENTRY, false, own.get().getClassLoader());
+        }
         synchronized (LOADED) {
             Class<?> known = LOADED.get(runtime);
             if (known == null) {
