@@ -172,7 +172,8 @@ final class EngineIT {
     void aSparkClusterGivesTheSameAndCommitsOnceWhenAnExecutorDies() throws Exception {
         csv();
         Map<String, Object> here = outcome("from-csv", "out/orders.csv");
-        try (SparkCluster cluster = new SparkCluster(temporary.resolve("spark"))) {
+        try (SparkCluster cluster =
+                new SparkCluster(temporary.resolve("spark"), SparkCluster.INTERPRETED)) {
             runi.run(
                             "engine",
                             "add",

@@ -61,6 +61,7 @@ final class EngineKillIT {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
         DedicatedServer.start(runi);
         CheapSlices.startOnDemand(runi);
+        EnginePipelines.clientOptions(temporary, Runi.JAVA_OPTIONS);
         runi = EnginePipelines.in(runi);
         EnginePipelines.csv(runi);
         String[] compile = {
@@ -177,7 +178,7 @@ final class EngineKillIT {
             case EXECUTOR -> cluster == null ? List.of() : cluster.executors();
             case RUNNER ->
                     server().descendants()
-                            .filter(it -> commandLine(it).contains("io.runink.spi.engine.Runner"))
+                            .filter(it -> commandLine(it).contains("RunnerMain"))
                             .toList();
         };
     }

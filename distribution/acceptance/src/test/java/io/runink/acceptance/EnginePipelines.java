@@ -118,4 +118,10 @@ final class EnginePipelines {
         }
         Files.writeString(runi.folder().resolve("in/orders.csv"), rows);
     }
+
+    /** Sets the JVM options of an engine's client process, which inherits none from a slice. */
+    static void clientOptions(Path home, String options) throws IOException {
+        Path conf = Files.createDirectories(home.resolve("conf"));
+        Files.writeString(conf.resolve("runink-jvm.options"), options);
+    }
 }

@@ -117,6 +117,10 @@ final class FakeEngine {
                 Files.copy(one, out);
             }
         }
+        EnginePipelines.clientOptions(
+                folder,
+                Runi.JAVA_OPTIONS
+                        + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
         return folder;
     }
 }

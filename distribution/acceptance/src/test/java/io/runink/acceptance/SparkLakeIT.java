@@ -84,7 +84,7 @@ final class SparkLakeIT {
                 new SparkCluster(
                         temporary.resolve("spark"),
                         machines,
-                        SETTINGS + "spark.eventLog.dir " + events);
+                        SETTINGS + SparkCluster.INTERPRETED + "spark.eventLog.dir " + events);
         started.add(cluster);
         Runi runi =
                 new Runi(Files.createDirectory(node.resolve("workspace")))

@@ -34,6 +34,7 @@ final class TrustedEngineIT {
     @BeforeAll
     static void prepare() throws IOException {
         runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        EnginePipelines.clientOptions(temporary, Runi.JAVA_OPTIONS);
         DedicatedServer.start(runi);
         CheapSlices.startOnDemand(runi);
         herd = TestHerd.named("shop", runi);
