@@ -8,15 +8,14 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createServer, request as ask } from "node:http";
 import { createRequire } from "node:module";
-import { chromium } from "playwright-core";
+import { launch } from "./chromium.mjs";
 import { misfits } from "./documents.mjs";
 
 const [browserPath, base, server, link, run, refused] = process.argv.slice(2);
 const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const shots = process.env.CONSOLE_SHOTS;
 
-// Restricts the browser to loopback, whatever a page requests.
-const browser = await chromium.launch({ executablePath: browserPath, args: ["--no-sandbox", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"] });
+const browser = await launch(browserPath);
 const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: "light", timezoneId: "Europe/Paris" });
 context.setDefaultTimeout(20_000);
 const page = await context.newPage();
@@ -136,7 +135,7 @@ for (const scheme of ["light", "dark"]) {
       await open(screen);
       await page.waitForFunction(() => !document.querySelector("main .load"));
       if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe);
-      const found = await page.evaluate(async (only) => (await window.axe.run(document, only)).violations.map((it) => `${it.id}: ${it.nodes.slice(0, 3).map((node) => node.html).join(" ")}`), scheme === "dark" ? { runOnly: ["color-contrast"] } : {});
+      const found = await page.evaluate(async (only) => (await window.axe.run(document, { resultTypes: ["violations"], ...only })).violations.map((it) => `${it.id}: ${it.nodes.slice(0, 3).map((node) => node.html).join(" ")}`), scheme === "dark" ? { runOnly: ["color-contrast"] } : {});
       assert.deepEqual(found, [], screen);
       if (shots) await page.screenshot({ path: `${shots}/${SCREENS.indexOf(screen)}-${screen.split(/[/?]/)[0] || "today"}-${scheme}.png` });
     }

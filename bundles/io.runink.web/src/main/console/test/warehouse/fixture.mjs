@@ -3,7 +3,7 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { createServer, get } from "node:http";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
@@ -122,7 +122,11 @@ export class Warehouse {
 
   /** Reads an API resource as the owner of the home. */
   async get(path) {
-    return JSON.parse(await this.shell(`curl -sS --fail-with-body --unix-socket .runink/run/http.sock 'http://localhost/api/v1/${path}'`));
+    const socketPath = join(this.directory, ".runink/run/http.sock");
+    const [response] = await once(get(`http://localhost/api/v1/${path}`, { socketPath, agent: false, signal: AbortSignal.timeout(TIMEOUT) }), "response");
+    const body = await text(response);
+    if (response.statusCode !== 200) throw new Error(`status ${response.statusCode} from ${path}: ${body}`);
+    return JSON.parse(body);
   }
 
   /** Returns the documents that the receiver on-call has accepted. */
@@ -134,10 +138,11 @@ export class Warehouse {
     const reused = existsSync(join(this.directory, "ports.log"));
     this.ports = reused ? JSON.parse(await this.read("ports.log")) : { http: await freePort(), mock: await freePort() };
     this.url = `http://127.0.0.1:${this.ports.http}/`;
-    if (!reused) await this.#createProject();
+    await mkdir(this.directory, { recursive: true });
     await this.#startMocks();
     await this.shell(`runi server start --http 127.0.0.1:${this.ports.http} --public-url ${this.url}`);
     if (reused) return;
+    await this.#createProject();
     // The pipelines have more slices than the default budget keeps for reuse.
     await this.shell("runi config set agent idle-slices-mib 4096");
     await this.shell(PRODUCTION);
@@ -160,7 +165,6 @@ export class Warehouse {
   }
 
   async #createProject() {
-    await mkdir(this.directory, { recursive: true });
     await this.shell("runi herd init shop --example warehouse");
     for (const [name, content] of Object.entries({ ...FILES, "alerts.log": "" })) await this.write(name, content);
     await this.shell(PROJECT + (this.healthy ? "" : FAULTS));

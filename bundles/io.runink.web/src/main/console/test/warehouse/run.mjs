@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { chromium } from "playwright-core";
+import { launch } from "../chromium.mjs";
 import { Warehouse } from "./fixture.mjs";
 
 /** Suites that only read come first, because the others repair the fixture's failures. */
@@ -17,8 +17,7 @@ const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.
 const shots = process.env.CONSOLE_SHOTS;
 const warehouse = new Warehouse(directory, selected.includes("week"));
 const sessions = new Map();
-// Restricts the browser to loopback, whatever a page requests.
-const browser = await chromium.launch({ executablePath, args: ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"] });
+const browser = await launch(executablePath);
 
 async function signIn(role) {
   const context = await browser.newContext({ viewport: DESKTOP, timezoneId: "UTC", reducedMotion: "reduce", baseURL: warehouse.url });
