@@ -33,6 +33,14 @@ final class FreshInstallation {
             <snapshots><enabled>false</enabled></snapshots>
             """;
 
+    /** Unlike MAVEN_OPTS, this variable also reaches the JVM that runs a plugin's tests. */
+    private static final String MAVEN =
+            """
+            #!/bin/sh
+            export JDK_JAVA_OPTIONS='%s'
+            exec '%s/bin/mvn' -B -ntp -s '%s' "$@"
+            """;
+
     private final Path tools;
 
     /**
@@ -56,8 +64,8 @@ final class FreshInstallation {
         Path maven = tools.resolve("mvn");
         Files.writeString(
                 maven,
-                "#!/bin/sh\nexec '%s/bin/mvn' -B -ntp -s '%s' \"$@\"\n"
-                        .formatted(System.getProperty("runink.maven.home"), settings));
+                MAVEN.formatted(
+                        Runi.JAVA_OPTIONS, System.getProperty("runink.maven.home"), settings));
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -73,8 +81,9 @@ final class FreshInstallation {
                 "",
                 "RUNINK_JAVA_OPTIONS",
                 Runi.JAVA_OPTIONS,
+                // Maven's own classes are not under test.
                 "MAVEN_OPTS",
-                Runi.JAVA_OPTIONS,
+                "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
                 "MAVEN_ARGS",
                 "");
     }

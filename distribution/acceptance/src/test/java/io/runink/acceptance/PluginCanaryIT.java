@@ -25,6 +25,7 @@ final class PluginCanaryIT {
         Files.writeString(runi.folder().resolve("lines.txt"), "one\ntwo\n");
         TestPluginCompiler.pipeline(runi.folder(), "well", "lines.txt");
         runi.run("server", "start").exits(0);
+        TestHerd.named("default", runi).apply();
     }
 
     @AfterEach

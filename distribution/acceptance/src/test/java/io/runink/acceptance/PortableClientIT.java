@@ -25,15 +25,13 @@ final class PortableClientIT {
                 Path.of(
                         System.getProperty("runink.checkout"),
                         "distribution/client/target/runink-client-" + version + "-portable.jar");
+        Path options = Files.writeString(temporary.resolve("options"), Runi.JAVA_OPTIONS);
         client =
                 new Runi(Files.createDirectory(temporary.resolve("a laptop")))
                         .with("XDG_CACHE_HOME", cache.resolve("a cache").toString())
                         .program(
                                 System.getProperty("java.home") + "/bin/java",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-XX:+UseTransparentHugePages",
-                                "-Xlog:pagesize=off",
+                                "@" + options,
                                 // On Linux, root gives new files to the owner of their directory.
                                 "-Dos.name=FreeBSD",
                                 // As on Windows.

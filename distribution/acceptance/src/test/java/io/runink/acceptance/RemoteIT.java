@@ -190,9 +190,13 @@ final class RemoteIT {
     }
 
     @Test
-    void aPolicyGoesWithItsCommand() throws IOException {
+    void aPolicyGoesWithItsCommand() throws Exception {
         write(elsewhere, "farm.policy", policy("farm", "administrator"));
-        assertThat(elsewhere.run("policy", "apply", "farm.policy", "--server", url).exits(4).err())
+        assertThat(
+                        warmClient()
+                                .run("policy", "apply", "farm.policy", "--server", url)
+                                .exits(4)
+                                .err())
                 .contains("may not 'policy.write' in herd 'farm'");
     }
 }

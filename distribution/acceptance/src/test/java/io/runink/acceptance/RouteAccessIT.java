@@ -40,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class RouteAccessIT {
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final Path TABLE = Path.of("src/test/resources/route-access.txt");
 
     /** The owner is last, because its changes would affect the other callers. */
@@ -151,7 +153,8 @@ final class RouteAccessIT {
             throws IOException {
 
         runi.write("herds/" + herd + "/in.csv", "id\na\n\"\"\n");
-        TestHerd.named(herd, runi).apply();
+        // ApiIT, WarehouseIT, ComplianceIT and SliceReuseIT cover such runs in processes.
+        TestHerd.named(herd, runi).inThreads().apply();
         String dag = compiled(herd, contract);
         String run = run(herd, "2026-01-01");
         String published = run(herd, "2026-01-03");
@@ -345,7 +348,14 @@ final class RouteAccessIT {
     }
 
     /** Slices change constantly, so they have no row in the table. */
-    private void othersSlicesAreUnseen() {
+    private void othersSlicesAreUnseen() throws IOException {
+        for (String herd : List.of("farm", "dairy")) {
+            // Only the processes of a completed run remain in the list.
+            TestHerd.named(herd, runi).apply();
+            runi.write("herds/" + herd + "/in.csv", "id\na\nb\nc\nd\ne\n");
+            run(herd, "2026-01-04");
+        }
+        assertThat(answer("owner", "slices")).contains("farm", "dairy");
         for (String caller : CALLERS.subList(0, CALLERS.size() - 1)) {
             String other = caller.equals("neighbour") ? "farm" : "dairy";
             assertThat(answer(caller, "slices")).as(caller).doesNotContain(other);
@@ -386,7 +396,7 @@ final class RouteAccessIT {
 
     private static JsonNode json(String text) {
         try {
-            return new ObjectMapper().readTree(text);
+            return JSON.readTree(text);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
@@ -476,7 +486,7 @@ final class RouteAccessIT {
                 query.isEmpty() ? url : url + "?" + String.join("&", query),
                 operation.at("/requestBody/content").has("application/octet-stream")
                         ? things.files().getOrDefault(path.replaceFirst("/.*", ""), "")
-                        : new ObjectMapper().valueToTree(body).toString());
+                        : JSON.valueToTree(body).toString());
     }
 
     private static String encoded(String text) {

@@ -47,6 +47,10 @@ final class TutorialIT {
     void doesWhatItSays(String page, @Nullable String screens) throws Exception {
         Path folder = Files.createDirectory(temporary.resolve("work"));
         ManualPage manual = new ManualPage("develop/" + page, folder, newcomer.environment());
+        if (screens == null && !Sample.LONG) {
+            // This saves a boot. The first page covers the same commands without a server.
+            manual.execute("runi server start");
+        }
         manual.follow();
         if (screens != null) {
             Path checkout = Path.of(System.getProperty("runink.checkout"));

@@ -45,6 +45,9 @@ final class WarehouseIT {
             WHERE status <> 'canceled' AND item_id % 20 <> 1 GROUP BY 1, 2 ORDER BY 1, 2
             """;
 
+    /** Contains the unchanged example, because creating it boots a kernel. */
+    @TempDir static Path generated;
+
     @TempDir Path temporary;
 
     private final PostgresServer server = PostgresServer.shared();
@@ -96,13 +99,17 @@ final class WarehouseIT {
 
     /** Creates the project and clones it, with the test's ports and an isolation level. */
     private void cloneTheProject(String level) throws Exception {
-        new Runi(Files.createDirectory(temporary.resolve("origin")))
-                .run("herd", "init", "shop", "--example", "warehouse")
-                .exits(0);
+        Path example = generated.resolve("example");
+        if (!Files.exists(example)) {
+            Runi author = new Runi(Files.createTempDirectory(generated, "origin"));
+            author.run("herd", "init", "shop", "--example", "warehouse").exits(0);
+            Files.move(author.folder(), example);
+        }
         // No schedule may be due during the test.
         int hour = LocalTime.now(ZoneId.of("Europe/Berlin")).plusHours(12).getHour();
         page.execute(
                 """
+                cp -a '%s' ../origin
                 cd ../origin
                 sed -i "s/:5432/:$PGPORT/; s/:8099/:%d/" environments/*.toml
                 sed -i 's/ at="..:00"/ at="%02d:00"/' */*.dsl
@@ -112,7 +119,7 @@ final class WarehouseIT {
                 git -c user.name=Test -c user.email=test@example.com commit -q -m 'Add the project'
                 git clone -q . ../clone
                 """
-                        .formatted(dashboardsPort, hour, level));
+                        .formatted(example, dashboardsPort, hour, level));
     }
 
     @Test
@@ -344,7 +351,7 @@ final class WarehouseIT {
     }
 
     /** Waits until production has that many runs, all completed, and returns the newest first. */
-    private List<JsonNode> awaitRuns(int count) {
+    private List<JsonNode> awaitRuns(int count) throws InterruptedException {
         Instant deadline = Instant.now().plus(RUNS_MAX);
         while (true) {
             List<JsonNode> runs = new ArrayList<>();
@@ -368,6 +375,10 @@ final class WarehouseIT {
                         .isEqualTo("completed");
             }
             assertThat(Instant.now()).as("%d runs in %s", count, runs).isBefore(deadline);
+            if (open.isEmpty()) {
+                // No trigger has started the next run yet.
+                Thread.sleep(1000);
+            }
         }
     }
 }
