@@ -27,7 +27,7 @@ final class DeploymentIT {
         Runi shared = Trade.workspace(SharedServer.in(folder));
         Trade.compile(shared).exits(0);
         Trade.synth(shared, "--rows", "100").exits(0);
-        runi = new Runi(folder);
+        runi = InitializedHome.copyFor(new Runi(folder));
     }
 
     @AfterEach
@@ -37,7 +37,6 @@ final class DeploymentIT {
 
     @Test
     void whatNobodyStartsNeedsAScheduleAndAServer() {
-        Trade.workspace(runi);
         assertThat(runi.run("run", "--dag", Trade.DAG, "--detach", "--json").exits(4).codes())
                 .containsExactly("RNK-CONTROL-016");
         assertThat(
@@ -50,7 +49,8 @@ final class DeploymentIT {
     @Test
     void eachMomentHasOneRunThoughTheServerIsKilled() throws Exception {
         runi.run("server", "start").exits(0);
-        Trade.workspace(runi);
+        // The first command of a server is slow.
+        runi.run("deployments", "list").exits(0);
         // A machine that is too busy to deploy within five seconds waits a minute longer.
         long second = (Instant.now().getEpochSecond() + 5) % 60;
         runi.run(
@@ -82,7 +82,6 @@ final class DeploymentIT {
 
     @Test
     void aCallIsKeptUntilAServerStartsItsOneRun() throws Exception {
-        Trade.workspace(runi);
         // A warm kernel is not a server, so it starts no run.
         runi.warm();
         runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--on-hook", "loaded").exits(0);

@@ -144,6 +144,7 @@ final class FaultIT {
         while (command.isAlive()) {
             seen.add(Footprint.of(server()));
             leaves.addAll(Footprint.leaves(server()));
+            Thread.sleep(20);
         }
         runi.result(command).exits(0);
         assertThat(seen.processes()).isNotEmpty();

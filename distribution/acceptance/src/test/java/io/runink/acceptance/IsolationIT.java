@@ -40,7 +40,7 @@ final class IsolationIT {
         Runi shared = Trade.workspace(SharedServer.in(folder));
         Trade.compile(shared).exits(0);
         Trade.synth(shared, "--rows", "100000").exits(0);
-        Runi runi = Trade.workspace(folder);
+        Runi runi = InitializedHome.copyFor(new Runi(folder));
         Process command = runi.start("run", "--dag", Trade.DAG, "--json");
         Set<String> users = new HashSet<>();
         List<Long> slices = Slices.await(command, 3);
@@ -96,7 +96,8 @@ final class IsolationIT {
 
     @Test
     void aStepThatTakesTooMuchMemoryDiesAloneAndTheRunSaysSo() throws Exception {
-        Runi runi = escapeWorkspace(List.of("hog:"));
+        compileEscape(List.of("hog:"));
+        Runi runi = SharedServer.in(folder);
         Runi.Result result =
                 runi.run("run", "--dag", "escape.jar", "--isolation", "full", "--json").exits(5);
         assertThat(result.json().path("problems").toString())
@@ -116,7 +117,8 @@ final class IsolationIT {
     }
 
     private Map<String, String> escape(List<String> attempts) throws IOException {
-        Runi runi = escapeWorkspace(attempts);
+        compileEscape(attempts);
+        Runi runi = new Runi(folder);
         runi.run("run", "--dag", "escape.jar", "--isolation", "full").exits(0);
         Map<String, String> results = new TreeMap<>();
         ObjectMapper mapper = new ObjectMapper();
@@ -128,7 +130,7 @@ final class IsolationIT {
         return results;
     }
 
-    private Runi escapeWorkspace(List<String> attempts) throws IOException {
+    private void compileEscape(List<String> attempts) throws IOException {
         try (InputStream source = IsolationIT.class.getResourceAsStream("/escape/Escape.java")) {
             Files.write(
                     folder.resolve("Escape.java"),
@@ -159,6 +161,5 @@ final class IsolationIT {
                         "--out",
                         "escape.jar")
                 .exits(0);
-        return new Runi(folder);
     }
 }

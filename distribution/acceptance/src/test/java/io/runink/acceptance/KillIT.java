@@ -32,12 +32,6 @@ final class KillIT {
         Runi shared = Trade.workspace(SharedServer.in(folder()));
         Trade.compile(shared).exits(0);
         Trade.synth(shared, "--rows", Sample.LONG ? "400000" : "200000", "--invalid", "2").exits(0);
-        Trade.workspace(new Runi(folder()).with("RUNINK_HOME", emptyHome()));
-    }
-
-    /** Each test copies this home, which has only the herd. */
-    private static String emptyHome() {
-        return files.resolve(".runink").toString();
     }
 
     private static Path folder() throws IOException {
@@ -45,10 +39,9 @@ final class KillIT {
     }
 
     @BeforeEach
-    void prepare() throws IOException, InterruptedException {
+    void prepare() throws IOException {
         String home = temporary.resolve(".runink").toString();
-        assertThat(new ProcessBuilder("cp", "-a", emptyHome(), home).start().waitFor()).isZero();
-        runi = new Runi(folder()).with("RUNINK_HOME", home);
+        runi = InitializedHome.copyFor(new Runi(folder()).with("RUNINK_HOME", home));
         out = runi.folder().resolve("out");
         for (String output : List.of("validated_trades.json", "invalid_trades.json")) {
             Files.deleteIfExists(out.resolve(output));

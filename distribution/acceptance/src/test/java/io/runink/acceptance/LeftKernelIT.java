@@ -43,7 +43,7 @@ final class LeftKernelIT {
     void makeHome() throws IOException {
         folder = Files.createDirectory(temporary.toRealPath().resolve("work"));
         copy = copy();
-        new Runi(folder).run("herd", "init", "sales").exits(0);
+        InitializedHome.copyFor(new Runi(folder));
         build = new Runi(folder).warm();
         other = new Runi(folder, copy).warm();
     }
@@ -88,9 +88,9 @@ final class LeftKernelIT {
         commands.removeFirst().destroyForcibly();
         commands.removeLast().destroyForcibly();
         for (Process command : commands) {
-            assertThat(build.result(command).exits(0).out()).contains("sales");
+            assertThat(build.result(command).exits(0).out()).contains("my-data-herd");
         }
-        assertThat(other.result(foreign).exits(0).out()).contains("sales");
+        assertThat(other.result(foreign).exits(0).out()).contains("my-data-herd");
     }
 
     /** Commands that the killed kernel accepted report the loss; the next kernel runs the rest. */
@@ -102,13 +102,13 @@ final class LeftKernelIT {
         assertThat(ProcessHandle.of(kernel).orElseThrow().destroyForcibly()).isTrue();
         for (Process command : commands) {
             Runi.Result result = other.result(command);
-            assertThat(result.out() + result.err()).containsAnyOf("sales", "RNK-KERNEL-010");
+            assertThat(result.out() + result.err()).containsAnyOf("my-data-herd", "RNK-KERNEL-010");
         }
     }
 
     /** Returns a build's kernel once it is the only process that uses the home. */
     private long left(Runi runi) throws InterruptedException {
-        assertThat(runi.run("herd", "list").exits(0).out()).contains("sales");
+        assertThat(runi.run("herd", "list").exits(0).out()).contains("my-data-herd");
         until(() -> holders(folder).size() == 1);
         return holders(folder).iterator().next();
     }
@@ -193,7 +193,8 @@ final class LeftKernelIT {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
         while (!so.getAsBoolean()) {
             assertThat(System.nanoTime()).as("a moment before it was too late").isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(100);
+            // Most conditions read the descriptors of every process.
+            TimeUnit.MILLISECONDS.sleep(500);
         }
     }
 }

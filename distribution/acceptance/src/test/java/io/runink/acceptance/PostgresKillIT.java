@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -25,6 +27,9 @@ final class PostgresKillIT {
     private static final int TRIALS = Integer.getInteger("runink.trials", 4);
 
     private static final int ROWS = 300;
+
+    private static final String CLIENTS =
+            "SELECT pid FROM pg_stat_activity WHERE application_name = 'runink'";
 
     @TempDir Path temporary;
 
@@ -66,8 +71,7 @@ final class PostgresKillIT {
     }
 
     private void start() {
-        runi.run("server", "start").exits(0);
-        long pid = runi.run("server", "status", "--json").exits(0).json().path("pid").asLong();
+        long pid = runi.run("server", "start", "--json").exits(0).json().path("pid").asLong();
         server = ProcessHandle.of(pid).orElseThrow();
     }
 
@@ -119,31 +123,33 @@ final class PostgresKillIT {
     }
 
     private void await(Process command, Moment moment) {
-        Waits.await()
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> !command.isAlive() || reached(moment));
-    }
-
-    private boolean reached(Moment moment) {
-        try {
-            return switch (moment) {
-                case WORKING -> !clients().isEmpty();
-                case PREPARED -> !tables.staging().isEmpty();
-                case COMMITTING ->
-                        !tables.server
-                                .query("SELECT pid FROM pg_locks WHERE NOT granted")
-                                .isEmpty();
-                case VISIBLE -> tables.count("validated_trades") > 0;
-            };
+        String query =
+                switch (moment) {
+                    case WORKING -> CLIENTS;
+                    case PREPARED -> TradeTables.STAGING;
+                    case COMMITTING -> "SELECT pid FROM pg_locks WHERE NOT granted";
+                    case VISIBLE -> "SELECT 1 FROM validated_trades LIMIT 1";
+                };
+        // A new connection for each poll would cost more CPU time than the run.
+        try (Connection connection = tables.server.connect();
+                PreparedStatement statement = connection.prepareStatement(query)) {
+            Waits.await()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> !command.isAlive() || hasRows(statement));
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
     }
 
+    private static boolean hasRows(PreparedStatement statement) throws SQLException {
+        try (ResultSet rows = statement.executeQuery()) {
+            return rows.next();
+        }
+    }
+
     /** The server's processes that work for the run. */
     private List<String> clients() throws SQLException {
-        return tables.server.query(
-                "SELECT pid FROM pg_stat_activity WHERE application_name = 'runink'");
+        return tables.server.query(CLIENTS);
     }
 
     private void kill(Victim victim) throws SQLException {

@@ -11,12 +11,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a server with more runs than capacity. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class QueueIT {
 
     private static final String CONTRACT =
@@ -48,23 +54,39 @@ final class QueueIT {
     private static final int POLLS_MAX = 400;
     private static final long POLL_MILLIS = 300;
 
+    @TempDir static Path shared;
+    private static DedicatedServer server;
+
     @TempDir Path temporary;
 
     private Runi runi;
 
-    @BeforeEach
-    void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.write("Items.java", CONTRACT.replace("GATE", temporary.resolve("gate").toString()));
-        Files.writeString(runi.folder().resolve("items.csv"), "id\n1\n2\n3\n");
-        runi.run("server", "start").exits(0);
+    /** Each test has its own herds, because earlier usage affects a herd's share. */
+    private List<String> herds = List.of();
+
+    @BeforeAll
+    static void start() throws IOException {
+        Runi owner = new Runi(Files.createDirectory(shared.resolve("server")));
+        server = new DedicatedServer(owner);
         // No run here would use a warm slice.
-        CheapSlices.startOnDemand(runi);
-        herds(FiveCommandsTest.level());
+        CheapSlices.startOnDemand(owner);
     }
 
-    private void herds(String isolation) throws IOException {
-        for (String herd : List.of("greedy", "calm")) {
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void prepare() throws IOException {
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
+        runi.write("Items.java", CONTRACT.replace("GATE", temporary.resolve("gate").toString()));
+        Files.writeString(runi.folder().resolve("items.csv"), "id\n1\n2\n3\n");
+    }
+
+    private void herds(String isolation, String... names) throws IOException {
+        herds = List.of(names);
+        for (String herd : herds) {
             Path file = runi.folder().resolve(herd + ".herd.toml");
             Files.writeString(
                     file, "id = \"%s\"\n[policy]\nisolation = \"%s\"\n".formatted(herd, isolation));
@@ -72,9 +94,14 @@ final class QueueIT {
         }
     }
 
+    /** The runs of a failed test must not occupy the server. */
     @AfterEach
-    void stop() {
-        runi.run("server", "stop");
+    void cancelRuns() {
+        for (JsonNode run : runs()) {
+            if (run.path("status").asText().matches("pending|running")) {
+                runi.run("runs", "cancel", run.path("run").asText());
+            }
+        }
     }
 
     private void compile(String herd, String steps) throws IOException {
@@ -102,7 +129,7 @@ final class QueueIT {
     @Test
     void whatIsSubmittedAtOnceRunsOneAfterTheOther() throws Exception {
         // The order does not depend on isolation, and threads avoid starting 60 JVMs.
-        herds("none");
+        herds("none", "greedy", "calm");
         compile("greedy", "  @step(\"Await\")\n");
         compile("calm", "  @step(\"Await\")\n");
         Map<String, Process> commands = new LinkedHashMap<>();
@@ -146,15 +173,16 @@ final class QueueIT {
 
     @Test
     void whoEndsTheCommandCancelsItsRunUnlessItIsDetached() throws Exception {
-        compile("calm", "  @step(\"Sleep\")\n");
-        Process command = runi.start("run", "--dag", "dags/calm.jar");
+        herds(FiveCommandsTest.level(), "impatient");
+        compile("impatient", "  @step(\"Sleep\")\n");
+        Process command = runi.start("run", "--dag", "dags/impatient.jar");
         String first = running(0);
         command.destroy();
         assertThat(command.waitFor()).isNotZero();
         assertThat(ended(first)).isEqualTo("cancelled");
 
         String detached =
-                runi.run("run", "--dag", "dags/calm.jar", "--detach").exits(0).out().strip();
+                runi.run("run", "--dag", "dags/impatient.jar", "--detach").exits(0).out().strip();
         assertThat(running(0)).isEqualTo(detached);
         assertThat(runi.run("why", detached).exits(0).out()).contains("is running");
         JsonNode report = runi.run("runs", "cancel", detached, "--json").exits(0).json();
@@ -163,10 +191,13 @@ final class QueueIT {
         assertThat(runi.folder().resolve("out/items.csv")).doesNotExist();
     }
 
+    /** Any order passes, but the other tests are faster before the restart. */
+    @Order(Order.DEFAULT + 1)
     @Test
     void aRunThatWaitsSurvivesARestartAndSaysWhatItWaitsFor() throws Exception {
-        compile("greedy", "  @step(\"Sleep\")\n");
-        compile("calm", "");
+        herds(FiveCommandsTest.level(), "crowded", "idle");
+        compile("crowded", "  @step(\"Sleep\")\n");
+        compile("idle", "");
         List<String> running = new ArrayList<>();
         Runi.Result next = atOnce();
         while (next.exit() == 0 && running.size() < RUNS_MAX) {
@@ -176,7 +207,7 @@ final class QueueIT {
         }
         assertThat(next.exits(4).codes().getFirst()).startsWith("RNK-SCHEDULE-00");
         String waits =
-                runi.run("run", "--dag", "dags/greedy.jar", "--detach").exits(0).out().strip();
+                runi.run("run", "--dag", "dags/crowded.jar", "--detach").exits(0).out().strip();
 
         JsonNode why = runi.run("why", waits, "--json").exits(0).json();
         assertThat(why.path("status").asText()).isEqualTo("pending");
@@ -189,12 +220,18 @@ final class QueueIT {
         runi.run("runs", "cancel", waits).exits(0);
     }
 
-    private JsonNode runs() {
-        return runi.run("runs", "list", "--json").exits(0).json().path("runs");
+    private List<JsonNode> runs() {
+        return runi.run("runs", "list", "--json")
+                .exits(0)
+                .json()
+                .path("runs")
+                .valueStream()
+                .filter(it -> herds.contains(it.path("herd").asText()))
+                .toList();
     }
 
     private Runi.Result atOnce() {
-        return runi.run("run", "--dag", "dags/greedy.jar", "--detach", "--now", "--json");
+        return runi.run("run", "--dag", "dags/crowded.jar", "--detach", "--now", "--json");
     }
 
     /** Returns the newest active run once there are more than the given number. */

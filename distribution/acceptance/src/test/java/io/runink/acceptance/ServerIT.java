@@ -14,10 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a long-running kernel with commands, the console and Prometheus scrapes. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ServerIT {
 
     private static final String FILES = "io.runink.connector.file";
@@ -60,6 +64,8 @@ final class ServerIT {
         return run.at("/steps/0/batches").asLong();
     }
 
+    /** Any order passes, but the other tests are faster before the restart. */
+    @Order(Order.DEFAULT + 1)
     @Test
     void aSettingOfTheConsoleIsUsedByTheNextRunAndSurvivesARestart() {
         assertThat(runi.run("server", "status").exits(0).out()).contains("is running on");
@@ -77,6 +83,8 @@ final class ServerIT {
         assertThat(batches()).isEqualTo(50);
     }
 
+    /** Runs last, which saves starting another server. */
+    @Order(Order.DEFAULT + 2)
     @Test
     void theSocketOfAKilledServerKeepsNobodyFromWorking() throws Exception {
         long pid = runi.run("server", "status", "--json").exits(0).json().get("pid").asLong();

@@ -228,6 +228,7 @@ final class SinkFaultsIT {
         }
         Waits.await()
                 .alias("all nodes have all files")
+                .pollInterval(Duration.ofSeconds(1))
                 .until(
                         () ->
                                 ask(witness, "barn", "status")
@@ -276,7 +277,7 @@ final class SinkFaultsIT {
     private JsonNode awaitEnd(int asked, String run) {
         Waits.await()
                 .alias("run " + run + " ends")
-                .pollInterval(Duration.ofMillis(500))
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() -> status(asked, run), ENDED::contains);
         return Waits.await()
                 .until(

@@ -297,30 +297,24 @@ final class SliceReuseIT {
 
     @Test
     void aQueryKeepsItsSourceAndSinkButNotTheSliceOfItsGeneratedPipeline() throws IOException {
-        Runi runi = new Runi(Files.createDirectory(temporary.resolve("queries")));
-        try (DedicatedServer _ = new DedicatedServer(runi)) {
-            ReusedSlices.herd(runi, "queries", FiveCommandsTest.level(), ON);
-            runi.write("numbers.csv", "id,amount\n1,20\n2,22\n");
+        Runi runi = workspace("queries", ON, "");
+        runi.write("numbers.csv", "id,amount\n1,20\n2,22\n");
+        String select = "select sum(amount) as total from input";
+        long reused = ReusedSlices.list(runi).at("/pool/reused").asLong();
 
-            for (int i = 0; i < 2; i++) {
-                assertThat(
-                                runi.run(
-                                                "query",
-                                                "select sum(amount) as total from input",
-                                                "numbers.csv")
-                                        .exits(0)
-                                        .out())
-                        .contains("42");
-            }
-
-            JsonNode slices = ReusedSlices.list(runi);
-            assertThat(slices.at("/pool/reused").asInt()).isPositive();
-            assertThat(slices.path("slices"))
-                    .filteredOn(it -> it.path("state").asText().equals("IDLE"))
-                    .extracting(it -> it.path("slice").asText())
-                    .contains("source", "sink")
-                    .doesNotContain("query");
+        for (int i = 0; i < 2; i++) {
+            assertThat(runi.run("query", select, "numbers.csv", "--herd", "queries").exits(0).out())
+                    .contains("42");
         }
+
+        JsonNode slices = ReusedSlices.list(runi);
+        assertThat(slices.at("/pool/reused").asLong()).isGreaterThan(reused);
+        assertThat(slices.path("slices"))
+                .filteredOn(it -> it.path("herd").asText().equals("queries"))
+                .filteredOn(it -> it.path("state").asText().equals("IDLE"))
+                .extracting(it -> it.path("slice").asText())
+                .contains("source", "sink")
+                .doesNotContain("query");
     }
 
     @Test

@@ -19,6 +19,11 @@ final class TradeTables {
     /** Where the rejected rows go. */
     static final String REJECTED = "out/invalid_trades.json";
 
+    /** The query of {@link #staging}. */
+    static final String STAGING =
+            "SELECT tablename FROM pg_tables WHERE tablename LIKE 'runink\\_%'"
+                    + " AND tablename <> 'runink_commits'";
+
     private static final String SCENARIO =
             """
             Feature: Trades in a database
@@ -122,8 +127,6 @@ final class TradeTables {
 
     /** Returns the tables that sinks left behind, excluding the commit table. */
     List<String> staging() throws SQLException {
-        return server.query(
-                "SELECT tablename FROM pg_tables WHERE tablename LIKE 'runink\\_%'"
-                        + " AND tablename <> 'runink_commits'");
+        return server.query(STAGING);
     }
 }

@@ -71,6 +71,7 @@ final class UnreliableClusterIT {
     private PostgresServer database;
     private Machines machines;
     private ManualPage shell;
+    private String psqlProgram = "psql";
     private int loads;
 
     /** The number of valid items in the shop when the last load was requested. */
@@ -96,6 +97,8 @@ final class UnreliableClusterIT {
         shell = new ManualPage("guides/warehouse.md", temporary, psqlEnvironment());
         started = true;
         database.start();
+        // Debian's psql is a Perl wrapper, which costs several times as much as a query.
+        psqlProgram = query("postgres", "\\! readlink /proc/$PPID/exe").getFirst();
     }
 
     @Test
@@ -380,7 +383,8 @@ final class UnreliableClusterIT {
     }
 
     private String psql() {
-        return String.join(" ", network.insideSwitch()) + " psql -XAtq -v ON_ERROR_STOP=1";
+        return "%s '%s' -XAtq -v ON_ERROR_STOP=1"
+                .formatted(String.join(" ", network.insideSwitch()), psqlProgram);
     }
 
     private List<String> query(String name, String sql) throws Exception {

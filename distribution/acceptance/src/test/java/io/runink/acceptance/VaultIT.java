@@ -26,7 +26,7 @@ final class VaultIT {
     void keepsAValueFromStandardInputAndRefusesAnotherMasterKey() throws IOException {
         Path workspace = Files.createDirectory(temporary.resolve("workspace"));
         runi = new Runi(workspace).with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
-        runi.run("herd", "init", "farm").exits(0);
+        InitializedHome.copyFor(runi);
         runi.given("hunter2\n").run("secrets", "put", "door").exits(0);
         runi.run("server", "start").exits(0);
         Runi.Result second = runi.given("hunter3\n").run("secrets", "put", "door", "--json");

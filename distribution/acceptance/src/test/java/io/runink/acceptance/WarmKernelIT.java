@@ -31,8 +31,8 @@ final class WarmKernelIT {
     @BeforeEach
     void makeHome() throws IOException {
         folder = Files.createDirectory(temporary.resolve("work"));
-        new Runi(folder).run("herd", "init", "sales").exits(0);
-        runi = new Runi(folder).warm().with("RUNINK_JAVA_OPTIONS", HEAP);
+        InitializedHome.copyFor(new Runi(folder));
+        runi = new Runi(folder).warm().with("RUNINK_JAVA_OPTIONS", Runi.JAVA_OPTIONS + " " + HEAP);
     }
 
     @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +39,7 @@ final class WorkerIT {
 
     private void awaitReady() {
         Waits.await()
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() ->
                         run(voter, "nodes list --json")
                                 .json()

@@ -245,14 +245,12 @@ final class WorkflowKillIT {
 
     /** Starts the server, unless the previous workflow has just been finished on it. */
     private ProcessHandle runningServer() {
-        if (kills < KILLS_PER_WORKFLOW) {
-            runi.run("server", "start").exits(0);
-        }
+        String verb = kills < KILLS_PER_WORKFLOW ? "start" : "status";
+        long pid = runi.run("server", verb, "--json").exits(0).json().path("pid").asLong();
         if (trial == 0) {
             // Warm slices would be killed before they are used.
             CheapSlices.startOnDemand(runi);
         }
-        long pid = runi.run("server", "status", "--json").exits(0).json().path("pid").asLong();
         return ProcessHandle.of(pid).orElseThrow();
     }
 
