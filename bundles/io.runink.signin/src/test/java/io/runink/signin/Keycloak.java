@@ -9,14 +9,18 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Keycloak with the realm of {@code src/test/keycloak}, on loopback. */
+/** Keycloak with the realms of {@code src/test/keycloak}, on loopback. */
 final class Keycloak implements AutoCloseable {
 
-    /** Keycloak builds itself first, which takes ten seconds on an idle machine. */
+    /** Keycloak creates its database first, which is slow on a busy machine. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
 
     /** Most of the start is spent on loading classes, and on code that runs once. */
@@ -24,6 +28,11 @@ final class Keycloak implements AutoCloseable {
             "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC -Xms768m -Xmx768m"
                     + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
                     + " -XX:MetaspaceSize=256m";
+
+    /**
+     * Runs the server as it is shipped. Otherwise, another JVM first rebuilds it for development.
+     */
+    private static final String NO_REBUILD = " -Dkc.config.built=true";
 
     private final Process process;
     private final int port;
@@ -34,25 +43,31 @@ final class Keycloak implements AutoCloseable {
      * @param folder the unpacked distribution
      */
     Keycloak(Path folder) throws IOException, InterruptedException {
-        Path realm = Path.of("src/test/keycloak/farm-realm.json");
         Path imported = Files.createDirectories(folder.resolve("data/import"));
-        Files.copy(
-                realm, imported.resolve(realm.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        for (String realm : List.of("master-realm.json", "farm-realm.json")) {
+            Files.copy(
+                    Path.of("src/test/keycloak", realm),
+                    imported.resolve(realm),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        // The script ends in 'exec java', so this is the server itself.
+        // The script forwards SIGTERM to the server, and waits for it.
         ProcessBuilder command =
                 new ProcessBuilder(
                         "bash",
                         "bin/kc.sh",
                         "start-dev",
+                        "--cache=local",
                         "--http-host=127.0.0.1",
                         "--http-port=" + port,
                         "--import-realm");
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
 
-        command.environment().put("JAVA_OPTS_APPEND", QUICK_START);
+        command.environment().put("JAVA_OPTS_APPEND", QUICK_START + NO_REBUILD);
+        command.environment().put("SIGNING_KEY", rsaKey());
+        command.environment().put("ENCRYPTION_KEY", rsaKey());
         Path log = folder.resolve("server.log");
         process =
                 command.directory(folder.toFile())
@@ -62,6 +77,21 @@ final class Keycloak implements AutoCloseable {
         if (!answers()) {
             close();
             throw new IOException("Keycloak did not start, see " + log.toAbsolutePath());
+        }
+    }
+
+    /**
+     * Keycloak's own generator is slow. For the same reason, the unused master realm has no RSA
+     * keys.
+     */
+    private static String rsaKey() throws IOException {
+        try {
+            KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
+            keys.initialize(2048);
+            return Base64.getEncoder()
+                    .encodeToString(keys.generateKeyPair().getPrivate().getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
         }
     }
 
@@ -112,6 +142,7 @@ final class Keycloak implements AutoCloseable {
     public void close() {
         process.destroy();
         process.onExit().completeOnTimeout(process, 30, TimeUnit.SECONDS).join();
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }
 }

@@ -25,6 +25,10 @@ record LoopbackTls(SSLContext context, Path certificate) {
         Process keytool =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin/keytool").toString(),
+                                "-J-XX:TieredStopAtLevel=1",
+                                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                                "-J-Dkeystore.pkcs12.macIterationCount=1",
                                 "-genkeypair",
                                 "-alias",
                                 "server",

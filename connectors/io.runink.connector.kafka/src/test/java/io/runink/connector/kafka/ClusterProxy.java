@@ -90,7 +90,8 @@ final class ClusterProxy implements AutoCloseable {
     private void rename(byte[] answer) {
         ByteBuffer all = ByteBuffer.wrap(answer);
         for (int i = 0; i + HOST.length + 4 <= answer.length; i++) {
-            if (all.slice(i, HOST.length).equals(ByteBuffer.wrap(HOST))
+            if (answer[i] == HOST[0]
+                    && all.slice(i, HOST.length).equals(ByteBuffer.wrap(HOST))
                     && all.getInt(i + HOST.length) == port) {
                 all.putInt(i + HOST.length, advertised);
             }

@@ -136,13 +136,15 @@ public final class PostgresServer {
     }
 
     private static void unpack(Path folder) throws IOException {
+        // The native decoder is several times faster, but not installed everywhere.
+        boolean xz = Files.isExecutable(Path.of("/usr/bin/xz"));
         Process tar =
-                new ProcessBuilder("tar", "-x", "-C", folder.toString())
+                new ProcessBuilder("tar", xz ? "-xJ" : "-x", "-C", folder.toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         try (InputStream packed = PostgresServer.class.getResourceAsStream(BINARIES);
                 OutputStream into = tar.getOutputStream()) {
-            new XZInputStream(packed).transferTo(into);
+            (xz ? packed : new XZInputStream(packed)).transferTo(into);
         }
         await(tar, "tar");
     }
