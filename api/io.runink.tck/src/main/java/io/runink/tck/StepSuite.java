@@ -279,12 +279,13 @@ public final class StepSuite {
         @Override
         public void emit(VectorSchemaRoot batch) {
             try (batch) {
-                require(
-                        batch.getSchema().equals(StepRows.schema(contract)),
-                        "the step emits schema "
-                                + batch.getSchema()
-                                + ", expected "
-                                + StepRows.schema(contract));
+                if (!batch.getSchema().equals(StepRows.schema(contract))) {
+                    throw new AssertionError(
+                            "the step emits schema "
+                                    + batch.getSchema()
+                                    + ", expected "
+                                    + StepRows.schema(contract));
+                }
                 for (FieldVector column : batch.getFieldVectors()) {
                     require(
                             column.getValueCount() == batch.getRowCount(),
@@ -297,8 +298,9 @@ public final class StepSuite {
         }
 
         private void add(VectorSchemaRoot batch, int row) {
-            List<@Nullable String> values = new ArrayList<>();
-            for (int i = 0; i < StepRows.columns(batch); i++) {
+            int columns = StepRows.columns(batch);
+            List<@Nullable String> values = new ArrayList<>(columns);
+            for (int i = 0; i < columns; i++) {
                 FieldVector column = batch.getVector(i);
                 if (column.isNull(row)) {
                     values.add(null);

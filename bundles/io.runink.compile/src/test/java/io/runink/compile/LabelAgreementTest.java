@@ -55,7 +55,10 @@ final class LabelAgreementTest {
 
     @Test
     void theCompilerReportsExactlyTheColumnsThatTheLabelsExpose() throws IOException {
-        Workspace workspace = new Workspace(folder).with("C.java", CONTRACTS.replace("MASK", ""));
+        Workspace workspace =
+                new Workspace(folder)
+                        .cachingContracts()
+                        .with("C.java", CONTRACTS.replace("MASK", ""));
         int exposed = 0;
         for (int seed = 0; seed < PIPELINES; seed++) {
             String steps = steps(seed);
@@ -76,6 +79,7 @@ final class LabelAgreementTest {
     void noColumnThatRequiresAMaskReachesASinkUnmasked() throws IOException {
         Workspace workspace =
                 new Workspace(folder)
+                        .cachingContracts()
                         .with("C.java", CONTRACTS.replace("MASK", "@Mask(Masking.REDACT)"));
         int refused = 0;
         for (int seed = 0; seed < PIPELINES; seed++) {

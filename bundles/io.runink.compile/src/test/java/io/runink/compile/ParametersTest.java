@@ -39,6 +39,7 @@ final class ParametersTest {
 
     private Workspace workspace(String declarations, String tags) throws IOException {
         return new Workspace(folder)
+                .cachingContracts()
                 .analyzing()
                 .with("P.java", CONTRACTS)
                 .with("s.dsl", declarations + "\nFeature: F\nScenario: S\n" + tags + "\n");
@@ -198,7 +199,7 @@ final class ParametersTest {
         assertThat(problems("", tags)).hasSize(2).allMatch(it -> it.contains("ordinary text"));
         assertThatThrownBy(() -> dag(COUNTRY, tags)).hasMessageStartingWith("RNK-PARAMETER-002");
 
-        new Workspace(folder).with("environments/prod.toml", "");
+        new Workspace(folder).cachingContracts().with("environments/prod.toml", "");
 
         assertThatThrownBy(() -> dag("", tags)).hasMessageStartingWith("RNK-PARAMETER-002");
         assertThat(dag("", tags.replace("{y}", "y")).connection("json://{x}/a.json")).contains("x");

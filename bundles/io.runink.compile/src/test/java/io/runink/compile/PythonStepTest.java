@@ -40,6 +40,7 @@ final class PythonStepTest {
 
     private Workspace workspace(String steps) throws IOException {
         return new Workspace(folder)
+                .cachingContracts()
                 .with("C.java", CONTRACTS)
                 .with("steps/score.py", "def score(row: dict): ...")
                 .with(

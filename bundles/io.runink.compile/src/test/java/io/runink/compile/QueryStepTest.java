@@ -57,11 +57,15 @@ final class QueryStepTest {
     }
 
     private List<String> problems(String steps, String sql) throws IOException {
-        return workspace(steps, sql).analyzing().problems("s.dsl", "P.java");
+        return workspace(steps, sql).cachingContracts().analyzing().problems("s.dsl", "P.java");
     }
 
     private DagCompiler.Compiled compiled(String steps, String sql) throws IOException {
-        return workspace(steps, sql).analyzing().compile("s.dsl", "P.java").orThrow();
+        return workspace(steps, sql)
+                .cachingContracts()
+                .analyzing()
+                .compile("s.dsl", "P.java")
+                .orThrow();
     }
 
     private static Map<String, List<String>> parameters(Dag dag) {
@@ -157,7 +161,14 @@ final class QueryStepTest {
                 new DagCompiler.Request("s.dsl", "", List.of("P.java"), "", folder)
                         .editing(Map.of("sql/q.sql", "SELECT id FROM people"));
 
-        Dag dag = workspace(FILE, "wrong").analyzing().compiler().compile(request).orThrow().dag();
+        Dag dag =
+                workspace(FILE, "wrong")
+                        .cachingContracts()
+                        .analyzing()
+                        .compiler()
+                        .compile(request)
+                        .orThrow()
+                        .dag();
 
         assertThat(dag.contract("sql.rows").fields()).map(Field::name).containsExactly("id");
     }

@@ -89,6 +89,7 @@ final class ScaleTest {
         }
         text.append("  @sink(\"json://out.json\", contract=\"Narrow\")\n");
         return new Workspace(folder)
+                .cachingContracts()
                 .with("Big.java", contract())
                 .with("s.dsl", text.toString())
                 .problems("s.dsl", "Big.java");

@@ -1,10 +1,12 @@
 package io.runink.compile;
 
 import io.runink.api.Contract;
+import io.runink.api.contract.ContractReader;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.QueryAnalyzer;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
+import io.runink.api.plugin.Plugin;
 import io.runink.authoring.HerdReaderComponent;
 import io.runink.authoring.Readers;
 import io.runink.duckdb.AnalyzerMain;
@@ -14,16 +16,21 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A workspace in a directory, with the real readers. */
 public final class Workspace {
 
+    private static final Map<List<Plugin>, ContractReader> READERS = new ConcurrentHashMap<>();
+
     private final Path folder;
     private final InstalledPlugins plugins;
     private QueryAnalyzer analyzer = _ -> Optional.empty();
+    private boolean cachingContracts;
 
     public Workspace(Path folder, String... withoutPlugins) {
         this.folder = folder;
@@ -58,6 +65,16 @@ public final class Workspace {
         return this;
     }
 
+    /** Compiles equal contract files once, as a server does. Not for tests of reproducibility. */
+    Workspace cachingContracts() {
+        cachingContracts = true;
+        return this;
+    }
+
+    private ContractReader reader() {
+        return Readers.contracts(List.of(api()), plugins);
+    }
+
     public Path folder() {
         return folder;
     }
@@ -65,7 +82,9 @@ public final class Workspace {
     ScenarioCompiler compiler() {
         return new ScenarioCompiler(
                 Readers.scenarios(),
-                Readers.contracts(List.of(api()), plugins),
+                cachingContracts
+                        ? READERS.computeIfAbsent(plugins.installed(), _ -> reader())
+                        : reader(),
                 plugins,
                 new TriggersComponent(),
                 new HerdReaderComponent(),

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -40,9 +43,9 @@ final class KeyEncoderTest {
             case INT8, INT16, INT32, INT64, DECIMAL -> Comparator.comparing(BigDecimal::new);
             // The one place where Java's order of doubles is not ours.
             case FLOAT32, FLOAT64 -> Comparator.comparingDouble(it -> Double.parseDouble(it) + 0.0);
-            case DATE -> Comparator.comparing(LocalDate::parse);
-            case TIME -> Comparator.comparing(LocalTime::parse);
-            case TIMESTAMP -> Comparator.comparing(Instant::parse);
+            case DATE -> parsedOnce(LocalDate::parse);
+            case TIME -> parsedOnce(LocalTime::parse);
+            case TIMESTAMP -> parsedOnce(Instant::parse);
             case BYTES ->
                     (a, b) ->
                             Arrays.compareUnsigned(
@@ -143,5 +146,11 @@ final class KeyEncoderTest {
         List<byte[]> keys = keys(table, List.of(new KeyPart(0), new KeyPart(1)));
         assertThat(keys.stream().map(it -> new String(it, StandardCharsets.ISO_8859_1)))
                 .doesNotHaveDuplicates();
+    }
+
+    private static <T extends Comparable<? super T>> Comparator<String> parsedOnce(
+            Function<String, T> parser) {
+        Map<String, T> parsed = new HashMap<>();
+        return Comparator.comparing(text -> parsed.computeIfAbsent(text, parser));
     }
 }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,18 +33,21 @@ final class RuleOracle {
     private final @Nullable String column;
     private final @Nullable RuleOracle inner;
     private final Map<String, Set<String>> keys = new HashMap<>();
+    private final Map<String, Field> fields = new HashMap<>();
+    private final Map<String, Pattern> patterns = new HashMap<>();
 
     RuleOracle(Contract contract, @Nullable String column, @Nullable RuleOracle inner) {
         this.contract = contract;
         this.column = column;
         this.inner = inner;
+        contract.fields().forEach(it -> fields.putIfAbsent(it.name(), it));
     }
 
     /** Returns a row's violations. Records its keys if it violates no single-row rule. */
     List<String> broken(Map<String, String> row) {
         List<String> broken = new ArrayList<>();
         for (Rule rule : contract.rules()) {
-            Field field = contract.field(rule.columns().getFirst()).orElseThrow();
+            Field field = Objects.requireNonNull(fields.get(rule.columns().getFirst()));
             String text = row.get(field.name());
             if (text == null) {
                 if (rule.kind().equals("required")) {
@@ -51,14 +55,14 @@ final class RuleOracle {
                 }
                 continue;
             }
-            boolean typed = typed(field.type(), text);
+            DataType type = field.type();
             boolean fails =
                     switch (rule.kind()) {
-                        case "type" -> !typed;
-                        case "range" -> typed && !within(rule, field.type(), text);
-                        case "enum" -> typed && !value(rule, "value").contains(text);
+                        case "type" -> !typed(type, text);
+                        case "range" -> typed(type, text) && !within(rule, type, text);
+                        case "enum" -> typed(type, text) && !value(rule, "value").contains(text);
                         case "pattern" ->
-                                typed && !Pattern.matches(value(rule, "value").getFirst(), text);
+                                typed(type, text) && !pattern(rule).matcher(text).matches();
                         default -> false;
                     };
             if (fails) {
@@ -111,6 +115,10 @@ final class RuleOracle {
         return json.substring(start, end);
     }
 
+    private Pattern pattern(Rule rule) {
+        return patterns.computeIfAbsent(value(rule, "value").getFirst(), Pattern::compile);
+    }
+
     private static List<String> value(Rule rule, String name) {
         return rule.parameters().getOrDefault(name, List.of());
     }
@@ -134,10 +142,7 @@ final class RuleOracle {
                 }
                 case DATE -> LocalDate.parse(text).toString().equals(text);
                 case TIME -> LocalTime.parse(text).toNanoOfDay() % 1000 == 0;
-                case TIMESTAMP ->
-                        Instant.parse(text)
-                                .truncatedTo(ChronoUnit.MICROS)
-                                .equals(Instant.parse(text));
+                case TIMESTAMP -> Instant.parse(text).get(ChronoField.NANO_OF_SECOND) % 1000 == 0;
                 case BYTES -> Base64.getDecoder().decode(text).length > 0;
             };
         } catch (RuntimeException e) {

@@ -10,8 +10,10 @@ import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -104,6 +106,7 @@ final class CronOracleTest {
     }
 
     private static void compare(ZoneId zone, Instant start, Instant end) {
+        Map<Sample, Set<Instant>> walks = walk(zone, start, end);
         for (Sample sample : Sample.values()) {
             CronSchedule schedule = new CronSchedule(sample.fields, zone);
             List<Instant> found = new ArrayList<>();
@@ -112,7 +115,7 @@ final class CronOracleTest {
                 found.add(next);
                 next = schedule.next(next);
             }
-            List<Instant> walked = List.copyOf(walk(sample, zone, start, end));
+            List<Instant> walked = List.copyOf(walks.getOrDefault(sample, Set.of()));
             // Ten years have 262,980 scheduled times, which AssertJ would compare pairwise.
             if (!found.equals(walked)) {
                 assertThat(found.stream().filter(it -> !walked.contains(it)).limit(3))
@@ -126,25 +129,34 @@ final class CronOracleTest {
         }
     }
 
-    private static Set<Instant> walk(Sample sample, ZoneId zone, Instant start, Instant end) {
-        Set<Instant> moments = new TreeSet<>();
-        if (sample.real) {
-            for (Instant at = start; !at.isAfter(end); at = at.plusSeconds(60)) {
-                if (sample.matches.test(LocalDateTime.ofInstant(at, zone))) {
-                    moments.add(at);
-                }
-            }
-        } else {
-            // Add a day on each side: gaps shift local times, by a whole day in Pacific/Apia.
-            LocalDateTime last = LocalDateTime.ofInstant(end, zone).plusDays(1);
-            LocalDateTime wall = LocalDateTime.ofInstant(start, zone).minusDays(1);
-            for (; wall.isBefore(last); wall = wall.plusMinutes(1)) {
-                if (sample.matches.test(wall)) {
-                    moments.add(ZonedDateTime.of(wall, zone).toInstant());
+    private static Map<Sample, Set<Instant>> walk(ZoneId zone, Instant start, Instant end) {
+        Sample[] samples = Sample.values();
+        Map<Sample, Set<Instant>> moments = new EnumMap<>(Sample.class);
+        for (Instant at = start; !at.isAfter(end); at = at.plusSeconds(60)) {
+            LocalDateTime local = LocalDateTime.ofInstant(at, zone);
+            for (Sample sample : samples) {
+                if (sample.real && sample.matches.test(local)) {
+                    moments.computeIfAbsent(sample, _ -> new TreeSet<>()).add(at);
                 }
             }
         }
-        moments.removeIf(it -> !it.isAfter(start) || it.isAfter(end));
+        // Add a day on each side: gaps shift local times, by a whole day in Pacific/Apia.
+        LocalDateTime last = LocalDateTime.ofInstant(end, zone).plusDays(1);
+        LocalDateTime wall = LocalDateTime.ofInstant(start, zone).minusDays(1);
+        for (; wall.isBefore(last); wall = nextMinute(wall)) {
+            for (Sample sample : samples) {
+                if (!sample.real && sample.matches.test(wall)) {
+                    moments.computeIfAbsent(sample, _ -> new TreeSet<>())
+                            .add(ZonedDateTime.of(wall, zone).toInstant());
+                }
+            }
+        }
+        moments.values().forEach(all -> all.removeIf(it -> !it.isAfter(start) || it.isAfter(end)));
         return moments;
+    }
+
+    /** Avoids the long divisions of {@code plusMinutes}, which are slow in code compiled by C1. */
+    private static LocalDateTime nextMinute(LocalDateTime time) {
+        return time.getMinute() < 59 ? time.withMinute(time.getMinute() + 1) : time.plusMinutes(1);
     }
 }

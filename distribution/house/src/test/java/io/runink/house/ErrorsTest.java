@@ -11,9 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -87,15 +89,25 @@ final class ErrorsTest {
     @Test
     void everyCodeIsProvokedByATest() throws Exception {
         List<String> tests = tests();
+        Set<String> named = fullCodes(tests);
         var silent = new TreeSet<String>();
         codes().forEach((code, it) -> {
-            if (tests.stream().noneMatch(text -> names(text, code, it.constant()))) {
+            if (!named.contains(code)
+                    && tests.stream().noneMatch(text -> names(text, code, it.constant()))) {
                 silent.add(code);
             }
         });
         assertThat(silent)
                 .as("codes that no test names")
                 .containsExactlyElementsOf(NOT_PROVOKED.keySet());
+    }
+
+    /** Finds most codes in one pass, so that few need a search of their own through all tests. */
+    private static Set<String> fullCodes(List<String> tests) {
+        Pattern code = Pattern.compile("RNK-[A-Z0-9]+-[0-9]{3}");
+        Set<String> found = new HashSet<>();
+        tests.forEach(text -> code.matcher(text).results().forEach(it -> found.add(it.group())));
+        return found;
     }
 
     /** Whether a test names a code: without its prefix, in two parts, or as the constant. */

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -24,6 +27,20 @@ import org.jspecify.annotations.Nullable;
 final class Oracle implements AutoCloseable {
 
     private final Connection connection;
+
+    /** The comparable form of each value seen, for the types that have one. Most values recur. */
+    private final Map<DataType.Kind, Map<String, String>> converted =
+            Map.of(
+                    DataType.Kind.TIMESTAMP,
+                    new HashMap<>(),
+                    DataType.Kind.TIME,
+                    new HashMap<>(),
+                    DataType.Kind.DECIMAL,
+                    new HashMap<>(),
+                    DataType.Kind.FLOAT32,
+                    new HashMap<>(),
+                    DataType.Kind.FLOAT64,
+                    new HashMap<>());
 
     Oracle() throws SQLException {
         connection = DriverManager.getConnection("jdbc:duckdb:");
@@ -36,15 +53,27 @@ final class Oracle implements AutoCloseable {
         List<Field> fields = table.contract().fields();
         run(
                 fields.stream()
-                        .map(it -> '"' + it.name() + "\" VARCHAR")
+                        .map(it ->
+                                '"'
+                                        + it.name()
+                                        + "\" "
+                                        + (wide(it.type()) ? decimal(it.type()) : "VARCHAR"))
                         .collect(Collectors.joining(", ", "CREATE TABLE texts (n BIGINT, ", ")")));
         try (DuckDBAppender appender =
                 connection.unwrap(DuckDBConnection.class).createAppender("main", "texts")) {
             for (int row = 0; row < table.rows().size(); row++) {
                 appender.beginRow();
                 appender.append(row + 1L);
-                for (@Nullable String text : table.rows().get(row)) {
-                    appender.append(text);
+                for (int i = 0; i < fields.size(); i++) {
+                    String text = table.rows().get(row).get(i);
+                    DataType type = fields.get(i).type();
+                    if (text == null) {
+                        appender.appendNull();
+                    } else if (wide(type)) {
+                        appender.append(new BigDecimal(text).setScale(type.scale()));
+                    } else {
+                        appender.append(text);
+                    }
                 }
                 appender.endRow();
             }
@@ -59,6 +88,15 @@ final class Oracle implements AutoCloseable {
                                         " FROM texts")));
         run("DROP TABLE texts");
         return this;
+    }
+
+    /** Whether a type has 128 bits, which DuckDB is slow to parse. */
+    private static boolean wide(DataType type) {
+        return type.kind() == DataType.Kind.DECIMAL && type.precision() > 18;
+    }
+
+    private static String decimal(DataType type) {
+        return "DECIMAL(" + type.precision() + "," + type.scale() + ")";
     }
 
     private void run(String sql) throws SQLException {
@@ -78,7 +116,7 @@ final class Oracle implements AutoCloseable {
                     case INT64 -> "BIGINT";
                     case FLOAT32 -> "FLOAT";
                     case FLOAT64 -> "DOUBLE";
-                    case DECIMAL -> "DECIMAL(" + type.precision() + "," + type.scale() + ")";
+                    case DECIMAL -> decimal(type);
                     case DATE -> "DATE";
                     case TIME -> "TIME";
                     case TIMESTAMP -> "TIMESTAMPTZ";
@@ -122,42 +160,48 @@ final class Oracle implements AutoCloseable {
         return switch (type.kind()) {
             case TIMESTAMP, TIME -> "epoch_us(" + column + ")";
             case BYTES -> "to_base64(" + column + ")";
-            case FLOAT32, FLOAT64 -> column;
+            case FLOAT32, FLOAT64, DECIMAL -> column;
             default -> "CAST(" + column + " AS VARCHAR)";
         };
     }
 
     private static @Nullable String value(DataType type, ResultSet result, int column)
             throws SQLException {
-        if (result.getObject(column) == null) {
+        Object value = result.getObject(column);
+        if (value == null) {
             return null;
         }
         return switch (type.kind()) {
             case FLOAT32 -> Float.toString(result.getFloat(column) + 0f);
             case FLOAT64 -> Double.toString(result.getDouble(column) + 0.0);
             case TIMESTAMP, TIME -> Long.toString(result.getLong(column));
-            default -> result.getString(column);
+            case DECIMAL -> value instanceof BigDecimal it ? it.toPlainString() : value.toString();
+            default -> (String) value;
         };
     }
 
     /** Converts rows to comparable strings: times in microseconds, zero without a sign. */
-    private static List<List<@Nullable String>> comparable(
+    private List<List<@Nullable String>> comparable(
             List<List<@Nullable String>> rows, Contract contract) {
         List<List<@Nullable String>> copies = new ArrayList<>();
-        for (List<@Nullable String> row : rows) {
-            List<@Nullable String> copy = new ArrayList<>();
-            for (int i = 0; i < row.size(); i++) {
-                copy.add(comparable(row.get(i), contract.fields().get(i).type()));
+        rows.forEach(row -> copies.add(new ArrayList<>(row)));
+        for (int i = 0; i < contract.fields().size(); i++) {
+            DataType type = contract.fields().get(i).type();
+            Map<String, String> known = converted.get(type.kind());
+            if (known != null) {
+                UnaryOperator<String> convert = text -> comparable(text, type);
+                for (List<@Nullable String> copy : copies) {
+                    String text = copy.get(i);
+                    if (text != null) {
+                        copy.set(i, known.computeIfAbsent(text, convert));
+                    }
+                }
             }
-            copies.add(copy);
         }
         return copies;
     }
 
-    private static @Nullable String comparable(@Nullable String text, DataType type) {
-        if (text == null) {
-            return null;
-        }
+    private static String comparable(String text, DataType type) {
         return switch (type.kind()) {
             case TIMESTAMP ->
                     Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse(text)));

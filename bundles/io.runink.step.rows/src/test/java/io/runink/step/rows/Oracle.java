@@ -8,7 +8,6 @@ import io.runink.tck.StepSuite.Table;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,6 +17,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /** A database that computes the expected result in SQL. */
@@ -37,24 +38,18 @@ final class Oracle implements AutoCloseable {
         run(
                 fields.stream()
                         .map(it -> '"' + it.name() + "\" VARCHAR")
-                        .collect(
-                                Collectors.joining(
-                                        ", ", "CREATE TEMP TABLE texts (n BIGINT, ", ")")));
-        String marks = "?, ".repeat(fields.size()) + "?";
-        connection.setAutoCommit(false);
-        try (PreparedStatement insert =
-                connection.prepareStatement("INSERT INTO texts VALUES (" + marks + ")")) {
+                        .collect(Collectors.joining(", ", "CREATE TABLE texts (n BIGINT, ", ")")));
+        try (DuckDBAppender appender =
+                connection.unwrap(DuckDBConnection.class).createAppender("main", "texts")) {
             for (int row = 0; row < table.rows().size(); row++) {
-                insert.setLong(1, row + 1L);
-                for (int i = 0; i < fields.size(); i++) {
-                    insert.setString(i + 2, table.rows().get(row).get(i));
+                appender.beginRow();
+                appender.append(row + 1L);
+                for (@Nullable String text : table.rows().get(row)) {
+                    appender.append(text);
                 }
-                insert.addBatch();
+                appender.endRow();
             }
-            insert.executeBatch();
         }
-        connection.commit();
-        connection.setAutoCommit(true);
         run(
                 fields.stream()
                         .map(it -> {

@@ -31,7 +31,15 @@ public record ColumnRules(
     }
 
     boolean hold(String text) {
-        return constraints.stream().allMatch(it -> it.holds(text))
-                && datasetBounds.stream().allMatch(it -> it.holds(text));
+        return hold(constraints, text) && hold(datasetBounds, text);
+    }
+
+    private static boolean hold(List<? extends Constraint> all, String text) {
+        for (int i = 0; i < all.size(); i++) {
+            if (!all.get(i).holds(text)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

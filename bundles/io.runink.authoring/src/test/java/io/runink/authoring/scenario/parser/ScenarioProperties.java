@@ -23,7 +23,8 @@ final class ScenarioProperties {
             case Outcome.Refused<List<Scenario>> refused -> {
                 assertThat(refused.problems())
                         .hasSizeBetween(1, ScenarioDiagnostics.REPORTED_MAX + 1);
-                refused.problems().forEach(it -> problem(it, text));
+                long lines = text.lines().count();
+                refused.problems().forEach(it -> problem(it, lines));
             }
             case Outcome.Done<List<Scenario>> done -> {
                 assertThat(done.value()).isNotEmpty();
@@ -33,12 +34,19 @@ final class ScenarioProperties {
         return parsed.outcome() instanceof Outcome.Done;
     }
 
-    private static void problem(Problem problem, String text) {
+    private static void problem(Problem problem, long lines) {
         Location place = Objects.requireNonNull(problem.place(), problem.code());
-        assertThat((long) place.line()).isBetween(0L, text.lines().count() + 1);
-        assertThat(problem.text().length()).as(problem.code()).isLessThan(1_500);
-        assertThat(problem.text().codePoints().filter(it -> it != '\n'))
-                .noneMatch(it -> UnsafeCharacters.invisible(it) || Character.isISOControl(it));
+        assertThat((long) place.line()).isBetween(0L, lines + 1);
+        String text = problem.text();
+        assertThat(text.length()).as(problem.code()).isLessThan(1_500);
+        assertThat(
+                        text.codePoints()
+                                .filter(it -> it != '\n')
+                                .filter(it ->
+                                        UnsafeCharacters.invisible(it)
+                                                || Character.isISOControl(it))
+                                .toArray())
+                .isEmpty();
     }
 
     private static void layout(String text, ScenarioParser.Parsed parsed, List<String> meaning) {
