@@ -333,9 +333,11 @@ final class UnreliableClusterIT {
         machines.on(3).run("barn", "backup", backup, "--encrypt").exits(0);
         machines.stop();
         Runi restored = machines.install(1);
+        // The options of test kernels disable the compiler that makes decryption fast.
+        restored.without("RUNINK_JAVA_OPTIONS");
         restored.run("barn", "verify", backup).exits(0);
         restored.run("barn", "restore", backup).exits(0);
-        restored.run("server", "start").exits(0);
+        restored.with("RUNINK_JAVA_OPTIONS", Runi.JAVA_OPTIONS).run("server", "start").exits(0);
         String again = temporary.resolve("again.json").toString();
         String key = json(1, "runs", "receipt", run, "--out", again).path("key").asText();
         Files.writeString(
