@@ -247,6 +247,44 @@
 
   <profiles>
     <profile>
+      <id>ci</id>
+      <build>
+        <plugins>
+          <!-- Runs after the smoke tests, so they use the class cache that an installation has. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>train-server</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${acceptance.prepared}</skip>
+                  <executable>sh</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <!-- The launcher finds JDK 25, even if Maven or PATH has another version. -->
+                    <argument>-c</argument>
+                    <argument>exec "$(RUNINK_PRINT_JDK=1 "$0")/bin/java" "$@"</argument>
+                    <argument>${project.basedir}/../assembly/target/runink/bin/runi</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-Drunink.checkout=${maven.multiModuleProjectDirectory}</argument>
+                    <argument>-Drunink.distribution=${project.basedir}/../assembly/target/runink</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.runink.acceptance.ServerTraining</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>web</id>
       <properties>
         <acceptance.browser>true</acceptance.browser>
