@@ -268,7 +268,8 @@
                   <arguments>
                     <!-- The launcher finds JDK 25, even if Maven or PATH has another version. -->
                     <argument>-c</argument>
-                    <argument>exec "$(RUNINK_PRINT_JDK=1 "$0")/bin/java" "$@"</argument>
+                    <argument>${skipITs} || "$(RUNINK_PRINT_JDK=1 "$0")/bin/java" "$@" ||
+                      echo "[WARNING] The training failed, so test servers will start more slowly."</argument>
                     <argument>${project.basedir}/../assembly/target/runink/bin/runi</argument>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-Drunink.checkout=${maven.multiModuleProjectDirectory}</argument>

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point of an engine task. {@link io.runink.spi.engine.TaskRuntime} calls it through a
- * class loader that is isolated from the engine's classes.
+ * class loader that is isolated from the engine's classes, unless the engine is local.
  */
 @ServiceConsumer(value = Exchange.class, resolution = "optional")
 public final class TaskMain {

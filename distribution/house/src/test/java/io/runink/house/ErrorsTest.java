@@ -102,7 +102,7 @@ final class ErrorsTest {
                 .containsExactlyElementsOf(NOT_PROVOKED.keySet());
     }
 
-    /** Finds most codes in one pass, so that few need a search of their own through all tests. */
+    /** Finds most codes in one pass, so that few need a separate search through all tests. */
     private static Set<String> fullCodes(List<String> tests) {
         Pattern code = Pattern.compile("RNK-[A-Z0-9]+-[0-9]{3}");
         Set<String> found = new HashSet<>();

@@ -125,7 +125,7 @@ public record RunnerCommand(Path lib, String uri, String home) {
     }
 
     /**
-     * A local engine has no libraries of its own, so it starts like a slice, from the same cache.
+     * A local engine has no additional libraries, so it starts like a slice, from the same cache.
      */
     private List<String> localOptions() {
         List<String> options = new ArrayList<>(TASK_COMPILER_OPTIONS);

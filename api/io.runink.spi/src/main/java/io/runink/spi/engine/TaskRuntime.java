@@ -27,7 +27,7 @@ import java.util.Optional;
 /**
  * The entry point through which an engine runs platform code. That code is loaded by a class loader
  * that otherwise sees only the JDK, because engines have their own versions of the same libraries.
- * Only JDK types cross the boundary.
+ * Only JDK types cross the boundary. A local engine needs no such loader.
  */
 public final class TaskRuntime {
 
