@@ -148,6 +148,9 @@ def measure(homes: list[Home], repeats: int) -> None:
 def back_up(homes: list[Home]) -> None:
     for home in homes:
         home.runi("server start")
+        # The backup's memory adds to that of the indexes.
+        for command in QUERIES.values():
+            home.runi(command)
     report("backup, s", [it.seconds(f"barn backup {it.path}.zip") for it in homes])
     report("backup, MiB", [it.path.with_suffix(".zip").stat().st_size / 2**20 for it in homes])
     report("peak memory of the server, MiB", [it.peak_mebibytes() for it in homes])

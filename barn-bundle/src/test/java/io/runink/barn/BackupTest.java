@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class BackupTest {
@@ -48,6 +49,7 @@ final class BackupTest {
 
     @TempDir Path elsewhere;
     private @Nullable Sealer encrypting;
+    private int batchSize = 100;
 
     private record NamedKey(String name) implements Sealer {
         @Override
@@ -73,12 +75,14 @@ final class BackupTest {
                 List.of(
                         ROWS,
                         "history/20261220.jsonl",
+                        "history/20261221.jsonl",
+                        "history/20261222.jsonl",
                         "config/a.properties",
                         "config/cluster.properties",
                         "shared/jar")) {
             Files.createDirectories(home.resolve(path).getParent());
             Files.setLastModifiedTime(
-                    Files.writeString(home.resolve(path), path), FileTime.fromMillis(1000));
+                    Files.writeString(home.resolve(path), path), FileTime.fromMillis(1001));
         }
     }
 
@@ -94,7 +98,8 @@ final class BackupTest {
     private BackupContents backup(boolean partial, String... listed) throws IOException {
         try (BackupWriter backup = new BackupWriter(home, file(), encrypting)) {
             backup.state(barn.state(), barn.log());
-            backup.files();
+            backup.files(batchSize);
+            backup.files(batchSize);
             backup.expect(List.of(listed), List.of());
             backup.sealed(() -> Map.of("accepted.keys", "private".getBytes(UTF_8)), KEY);
             return backup.finish(partial, KEY);
@@ -128,7 +133,7 @@ final class BackupTest {
         assertThat(restore(KEY).resolve("quarantine/own")).exists();
 
         assertThat(elsewhere.resolve("quarantine").toFile().list()).containsExactly("r1.jsonl");
-        assertThat(elsewhere.resolve(ROWS).toFile().lastModified()).isEqualTo(1000);
+        assertThat(elsewhere.resolve(ROWS).toFile().lastModified()).isEqualTo(1001);
         assertThat(elsewhere.resolve("history/20261220.jsonl")).exists();
         assertThat(elsewhere.resolve("config").toFile().list()).containsExactly("a.properties");
         assertThat(elsewhere.resolve("barn/ledger/accepted.keys")).hasContent("private");
@@ -230,9 +235,11 @@ final class BackupTest {
         assertThat(elsewhere.toFile().list()).containsExactly("backup");
     }
 
-    @Test
-    void aChangedByteOfAnEncryptedBackupIsReportedOrHasNoEffect() throws IOException {
-        encrypting = KEY;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangedByteIsReportedOrHasNoEffect(boolean encrypted) throws IOException {
+        encrypting = encrypted ? KEY : null;
+        batchSize = 2;
         BackupContents contents = backup(false);
         byte[] intact = Files.readAllBytes(file());
         int reported = 0;
@@ -248,5 +255,32 @@ final class BackupTest {
             }
         }
         assertThat(reported).isGreaterThan(intact.length / 14);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1, 3", "true, 2, 4"})
+    void batchesHaveTheSameFilesAndANewerVersion(boolean encrypted, int size, int version)
+            throws IOException {
+        encrypting = encrypted ? KEY : null;
+        BackupContents unbatched = backup(false);
+        Files.delete(file());
+        batchSize = size;
+
+        assertThat(backup(false, ROWS)).isEqualTo(unbatched);
+        restore(KEY);
+
+        for (String path :
+                List.of(
+                        ROWS,
+                        "history/20261220.jsonl",
+                        "history/20261221.jsonl",
+                        "history/20261222.jsonl")) {
+            assertThat(elsewhere.resolve(path)).hasContent(path);
+            assertThat(elsewhere.resolve(path).toFile().lastModified()).isEqualTo(1001);
+        }
+        try (var archive = FileSystems.newFileSystem(file())) {
+            assertThat(Files.readString(archive.getPath("manifest.json")))
+                    .contains("\"v\":" + version);
+        }
     }
 }

@@ -28,7 +28,7 @@ final class BackupArchive implements Closeable {
         this.file = file;
         this.zip = new ZipFile(file.toFile());
         try {
-            this.encryption = version() == Manifest.ENCRYPTED_VERSION ? unlock(sealer) : null;
+            this.encryption = Manifest.encrypted(version()) ? unlock(sealer) : null;
         } catch (IOException | RuntimeException e) {
             zip.close();
             throw e;
@@ -42,7 +42,7 @@ final class BackupArchive implements Closeable {
             throw damaged(file, "its manifest does not match its SHA-256");
         }
         int version = Json.read(bytes, Envelope.class).v();
-        if (version > Manifest.ENCRYPTED_VERSION) {
+        if (version > Manifest.NEWEST_VERSION) {
             throw BarnError.NEWER_FORMAT.exception(
                     "backup '" + file + "' has a newer format",
                     "use the version of Runink that wrote it, or a newer one");

@@ -24,6 +24,7 @@ import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -64,7 +65,11 @@ public record BackupReader(Path file) {
             Manifest manifest = zip.manifest();
             for (Manifest.Entry entry : manifest.entries()) {
                 try (var in = new DigestInputStream(zip.open(entry.name()), Sha256.create())) {
-                    in.transferTo(OutputStream.nullOutputStream());
+                    if (entry.batch()) {
+                        FileBatch.read(in, (name, _, _) -> path(name));
+                    } else {
+                        in.transferTo(OutputStream.nullOutputStream());
+                    }
                     if (!HexFormat.of()
                             .formatHex(in.getMessageDigest().digest())
                             .equals(entry.sha256())) {
@@ -72,7 +77,7 @@ public record BackupReader(Path file) {
                     }
                 }
                 if (entry.name().contains("/")) {
-                    String path = path(entry);
+                    String path = path(entry.name());
                     if (sealer != null && entry.name().startsWith(Manifest.SEALED)) {
                         Arrays.fill(unseal(zip, path, sealer), (byte) 0);
                     }
@@ -111,15 +116,15 @@ public record BackupReader(Path file) {
     }
 
     /** Returns an entry's path in the home, and rejects one outside the backed-up directories. */
-    private String path(Manifest.Entry entry) {
-        String path = entry.name().substring(entry.name().indexOf('/') + 1);
+    private String path(String name) {
+        String path = name.substring(name.indexOf('/') + 1);
         List<String> directories =
-                entry.name().startsWith(Manifest.SEALED)
+                name.startsWith(Manifest.SEALED)
                         ? List.of(Manifest.CONFIG, Manifest.LEDGER)
                         : Manifest.DIRECTORIES;
         if (path.contains("/.")
                 || directories.stream().noneMatch(it -> path.startsWith(it + "/"))) {
-            throw damaged("'" + entry.name() + "' is not a file of a home");
+            throw damaged("'" + name + "' is not a file of a home");
         }
         return path;
     }
@@ -182,25 +187,40 @@ public record BackupReader(Path file) {
             decisions(zip, it -> log.append(List.of(it)));
             log.force();
         }
-        for (Manifest.Entry entry : zip.manifest().entries()) {
-            boolean plain = entry.name().startsWith(Manifest.HOME);
-            if (!plain && !entry.name().startsWith(Manifest.SEALED)) {
-                continue;
-            }
-            Path target = to.resolve(path(entry));
-            Files.createDirectories(target.resolveSibling(""));
-            if (plain) {
-                try (InputStream in = zip.open(entry.name())) {
+        FileBatch.Visitor writer =
+                (name, modified, in) -> {
+                    Path target = target(to, name);
                     Files.copy(in, target);
+                    Files.setLastModifiedTime(target, FileTime.fromMillis(modified));
+                };
+        for (Manifest.Entry entry : zip.manifest().entries()) {
+            String name = entry.name();
+            if (entry.batch()) {
+                FileBatch.read(zip.open(name), writer);
+            } else if (name.startsWith(Manifest.HOME)) {
+                try (InputStream in = zip.open(name)) {
+                    writer.visit(name, entry.modified(), in);
                 }
-                Files.setLastModifiedTime(target, FileTime.fromMillis(entry.modified()));
-                BackupWriter.sync(target);
-            } else if (sealer != null) {
-                byte[] secret = unseal(zip, path(entry), sealer);
-                AtomicFiles.writePrivate(target, secret);
+            } else if (name.startsWith(Manifest.SEALED) && sealer != null) {
+                byte[] secret = unseal(zip, path(name), sealer);
+                AtomicFiles.writePrivate(target(to, name), secret);
                 Arrays.fill(secret, (byte) 0);
             }
         }
+        // By now, the operating system has written most files, in far fewer transactions.
+        try (Stream<Path> files = Files.walk(to)) {
+            for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
+                BackupWriter.sync(each.next());
+            }
+        }
+    }
+
+    private Path target(Path home, String name) throws IOException {
+        Path target = home.resolve(path(name));
+        if (!Files.isDirectory(target.resolveSibling(""))) {
+            Files.createDirectories(target.resolveSibling(""));
+        }
+        return target;
     }
 
     private static void move(List<String> directories, Path from, Path to) throws IOException {

@@ -27,8 +27,9 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,11 +57,14 @@ public final class BackupWriter implements AutoCloseable {
     private final Path file;
     private final Path temporary;
     private final ZipOutputStream zip;
-    private final Map<String, Manifest.Entry> entries = new LinkedHashMap<>();
+    private final List<Manifest.Entry> entries = new ArrayList<>();
+    private final Set<String> added = new HashSet<>();
     private final Set<String> missing = new TreeSet<>();
     private final @Nullable Encryption encryption;
     private long revision;
     private long decisions;
+    private int batchedFiles;
+    private long batchedBytes;
 
     private interface Content {
         void writeTo(OutputStream out) throws IOException;
@@ -108,11 +112,36 @@ public final class BackupWriter implements AutoCloseable {
 
     /** Adds the home's files that have not been added yet. */
     public void files() throws IOException {
+        files(FileBatch.FILES_MAX);
+    }
+
+    /** Adds files as entries of their own up to a number, and then in batches of that size. */
+    public void files(int batchSize) throws IOException {
         for (String directory : Manifest.DIRECTORIES) {
-            for (String path : existing(directory)) {
-                if (!entries.containsKey(Manifest.HOME + path)) {
-                    file(path);
-                }
+            Iterator<String> paths =
+                    existing(directory).stream().filter(it -> !added.contains(it)).iterator();
+            while (paths.hasNext() && added.size() < batchSize) {
+                file(paths.next(), (name, modified, in) -> add(name, modified, in::transferTo));
+            }
+            while (paths.hasNext()) {
+                add(
+                        FileBatch.PREFIX + entries.size() + ".zip",
+                        0,
+                        out -> batch(paths, batchSize, out));
+            }
+        }
+    }
+
+    private void batch(Iterator<String> paths, int size, OutputStream out) throws IOException {
+        try (ZipOutputStream batch = FileBatch.start(out)) {
+            for (int i = 0; i < size && paths.hasNext(); i++) {
+                file(
+                        paths.next(),
+                        (name, modified, in) -> {
+                            batch.putNextEntry(FileBatch.entry(name, modified));
+                            batchedBytes += in.transferTo(batch);
+                            batchedFiles++;
+                        });
             }
         }
     }
@@ -130,7 +159,7 @@ public final class BackupWriter implements AutoCloseable {
         return paths;
     }
 
-    private void file(String path) throws IOException {
+    private void file(String path, FileBatch.Visitor writer) throws IOException {
         Path source = home.resolve(path);
         long modified = source.toFile().lastModified();
         InputStream in;
@@ -141,8 +170,9 @@ public final class BackupWriter implements AutoCloseable {
             return;
         }
         try (in) {
-            add(Manifest.HOME + path, modified, in::transferTo);
+            writer.visit(Manifest.HOME + path, modified, in);
         }
+        added.add(path);
     }
 
     /** Adds the settings and the signing keys, which are given by their file names. */
@@ -182,9 +212,7 @@ public final class BackupWriter implements AutoCloseable {
      * @param stale the files that may have been added in an outdated version
      */
     public void expect(Collection<String> listed, Collection<String> stale) {
-        Stream.concat(
-                        listed.stream().filter(it -> !entries.containsKey(Manifest.HOME + it)),
-                        stale.stream())
+        Stream.concat(listed.stream().filter(it -> !added.contains(it)), stale.stream())
                 .filter(it ->
                         Manifest.DIRECTORIES.stream().anyMatch(dir -> it.startsWith(dir + "/")))
                 .forEach(missing::add);
@@ -216,8 +244,7 @@ public final class BackupWriter implements AutoCloseable {
         try (OutputStream out = new BufferedOutputStream(counted)) {
             content.writeTo(out);
         }
-        entries.put(
-                name,
+        entries.add(
                 new Manifest.Entry(
                         name, HexFormat.of().formatHex(digest.digest()), bytes[0], modified));
     }
@@ -256,20 +283,23 @@ public final class BackupWriter implements AutoCloseable {
                     "no file was written; in a cluster, back up on a voting node and see 'runi barn"
                             + " status'; to accept an incomplete backup, specify --partial");
         }
+        boolean batched = batchedFiles > 0;
+        int format = Manifest.version(encryption != null, batched);
         byte[] manifest =
                 Json.bytes(
                         new Manifest(
-                                encryption == null ? Manifest.VERSION : Manifest.ENCRYPTED_VERSION,
+                                format,
                                 revision,
                                 decisions,
-                                new ArrayList<>(entries.values()),
-                                List.copyOf(missing)));
+                                entries,
+                                List.copyOf(missing),
+                                batched ? new Manifest.Batched(batchedFiles, batchedBytes) : null));
         add(Manifest.NAME, 0, out -> out.write(manifest));
         if (encryption == null) {
             zip.setComment(Sha256.hex(manifest));
         } else {
             // Earlier versions then report a newer format instead of damage.
-            byte[] version = Json.bytes(Map.of("v", Manifest.ENCRYPTED_VERSION));
+            byte[] version = Json.bytes(Map.of("v", format));
             addReadable(Encryption.KEY, encryption.sealedKey().getBytes(StandardCharsets.UTF_8));
             addReadable(Manifest.NAME, version);
             zip.setComment(Sha256.hex(version));

@@ -4,6 +4,7 @@ import io.runink.api.node.ClusterStorage.BackupContents;
 import io.runink.support.home.FileKind;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last entry of a backup, which is a ZIP archive. The archive's comment is its SHA-256.
@@ -11,13 +12,27 @@ import java.util.stream.Stream;
  * @param v the format version
  * @param decisions the number of lines in {@link #DECISIONS}
  * @param missing what a complete backup would also contain
+ * @param batched the files in all batches; null if there are none
  */
-record Manifest(int v, long revision, long decisions, List<Entry> entries, List<String> missing) {
+record Manifest(
+        int v,
+        long revision,
+        long decisions,
+        List<Entry> entries,
+        List<String> missing,
+        @Nullable Batched batched) {
 
-    static final int VERSION = 1;
+    /** A backup has the lowest version that can express it, so that older builds can read it. */
+    static int version(boolean encrypted, boolean batched) {
+        return (encrypted ? 2 : 1) + (batched ? 2 : 0);
+    }
 
-    /** The version of an encrypted backup. Its readable manifest has no other field. */
-    static final int ENCRYPTED_VERSION = 2;
+    /** The readable manifest of an encrypted backup has no field other than the version. */
+    static boolean encrypted(int version) {
+        return version == version(true, false) || version == version(true, true);
+    }
+
+    static final int NEWEST_VERSION = version(true, true);
 
     static final String NAME = "manifest.json";
     static final String SNAPSHOT = "snapshot";
@@ -52,15 +67,23 @@ record Manifest(int v, long revision, long decisions, List<Entry> entries, List<
      *
      * @param modified the modification time in epoch milliseconds, on which retention depends
      */
-    record Entry(String name, String sha256, long bytes, long modified) {}
+    record Entry(String name, String sha256, long bytes, long modified) {
+        boolean batch() {
+            return name.startsWith(FileBatch.PREFIX);
+        }
+    }
+
+    record Batched(int files, long bytes) {}
 
     BackupContents contents() {
+        Batched more = batched == null ? new Batched(0, 0) : batched;
         return new BackupContents(
                 revision,
-                (int) entries.stream().filter(it -> it.name().contains("/")).count(),
-                entries.stream().mapToLong(Entry::bytes).sum(),
+                more.files() + (int) entries.stream().filter(it -> it.name().contains("/")).count(),
+                more.bytes()
+                        + entries.stream().filter(it -> !it.batch()).mapToLong(Entry::bytes).sum(),
                 decisions,
                 missing,
-                v == ENCRYPTED_VERSION);
+                encrypted(v));
     }
 }
