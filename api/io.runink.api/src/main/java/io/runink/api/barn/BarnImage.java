@@ -62,6 +62,9 @@ public record BarnImage(
     /** The herd of scenarios that specify none, as long as no other herd exists. */
     private static final String UNNAMED = "default";
 
+    /** The number of finished runs that an image retains, which limits its size. */
+    public static final int ENDED_RUNS = 1000;
+
     /** The state before the first entry. */
     public static final BarnImage EMPTY =
             new BarnImage(

@@ -49,9 +49,6 @@ import org.pcollections.TreePMap;
  */
 public final class Replay {
 
-    /** Number of finished runs to retain. Older runs are evicted to limit the size of the image. */
-    static final int ENDED_RUNS = 1000;
-
     private Replay() {}
 
     /** Fills in the record's fencing token, which is the index of its log entry. */
@@ -230,7 +227,7 @@ public final class Replay {
      */
     private static SortedMap<String, RunRecord> bounded(
             SortedMap<String, RunRecord> runs, Function<RunRecord, Instant> time) {
-        if (runs.size() <= ENDED_RUNS) {
+        if (runs.size() <= BarnImage.ENDED_RUNS) {
             return runs;
         }
         int ended = 0;
@@ -244,12 +241,12 @@ public final class Replay {
                                 : oldest;
             }
         }
-        if (oldest == null || ended <= ENDED_RUNS) {
+        if (oldest == null || ended <= BarnImage.ENDED_RUNS) {
             return runs;
         }
         SortedMap<String, RunRecord> fewer = persistent(runs).minus(oldest.run());
         // A snapshot of another version may have more, and all nodes must agree.
-        return ended == ENDED_RUNS + 1 ? fewer : bounded(fewer, time);
+        return ended == BarnImage.ENDED_RUNS + 1 ? fewer : bounded(fewer, time);
     }
 
     static SortedMap<String, RunRecord> moved(

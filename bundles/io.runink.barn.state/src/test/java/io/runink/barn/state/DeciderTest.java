@@ -248,7 +248,7 @@ final class DeciderTest {
     @Test
     void theOldestEndedRunsAreForgotten() {
         accept(Samples.herd("farm"));
-        int count = Replay.ENDED_RUNS + 3;
+        int count = BarnImage.ENDED_RUNS + 3;
         for (int i = 0; i < count; i++) {
             String run = "r" + i;
             accept(Samples.open(run, Samples.START.plusSeconds(i)));
@@ -258,7 +258,7 @@ final class DeciderTest {
         }
 
         assertThat(state.image().runs())
-                .hasSize(Replay.ENDED_RUNS + 1)
+                .hasSize(BarnImage.ENDED_RUNS + 1)
                 .doesNotContainKeys("r0", "r2")
                 .containsKeys("r1", "r3", "r" + (count - 1));
     }
@@ -301,7 +301,7 @@ final class DeciderTest {
     @Test
     void aRunThatOutlastsAThousandOthersIsRetainedWhenItEnds() {
         BarnImage image = state.image();
-        for (int i = 0; i <= Replay.ENDED_RUNS; i++) {
+        for (int i = 0; i <= BarnImage.ENDED_RUNS; i++) {
             RunRecord run =
                     new RunRecord(
                             "r" + i,
@@ -315,8 +315,8 @@ final class DeciderTest {
                             null);
             image = Replay.replay(image, 1, new BarnRecord.RunOpened(run));
         }
-        for (int i = 1; i <= Replay.ENDED_RUNS + 1; i++) {
-            String run = "r" + i % (Replay.ENDED_RUNS + 1);
+        for (int i = 1; i <= BarnImage.ENDED_RUNS + 1; i++) {
+            String run = "r" + i % (BarnImage.ENDED_RUNS + 1);
             image =
                     Replay.replay(
                             image,
@@ -329,7 +329,7 @@ final class DeciderTest {
         }
 
         assertThat(image.runs().keySet())
-                .hasSize(Replay.ENDED_RUNS)
+                .hasSize(BarnImage.ENDED_RUNS)
                 .contains("r0")
                 .doesNotContain("r1");
     }

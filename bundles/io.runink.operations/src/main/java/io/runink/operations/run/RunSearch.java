@@ -1,5 +1,6 @@
 package io.runink.operations.run;
 
+import io.runink.api.barn.BarnImage;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.service.ServiceError;
@@ -32,9 +33,6 @@ import java.util.stream.Stream;
  */
 public record RunSearch(ServiceContext context, RunQuery query) {
 
-    /** The number of finished runs that the Barn retains for all pipelines together. */
-    private static final int RECENT_RUNS = 1000;
-
     /** A run may start shortly after its ID was generated. */
     private static final Duration OPENING = Duration.ofMinutes(1);
 
@@ -53,7 +51,10 @@ public record RunSearch(ServiceContext context, RunQuery query) {
         try {
             RunCatalog.Snapshot all = new StoredRuns(context).snapshot();
             Instant from =
-                    all.starts(visible).skip(RECENT_RUNS - 1).findFirst().orElse(Instant.MIN);
+                    all.starts(visible)
+                            .skip(BarnImage.ENDED_RUNS - 1)
+                            .findFirst()
+                            .orElse(Instant.MIN);
             return page(
                     visible.from(
                             recent.starts(subject)

@@ -35,9 +35,6 @@ public record WorkerRights(String node, BarnImage image) {
     private static final DateTimeFormatter ID_TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The Barn evicts no run while it has fewer. */
-    private static final int RETAINED_RUNS = 1000;
-
     /**
      * Returns whether a command reports on an attempt. A worker that has just lost its run must get
      * the Barn's usual response to it, as long as that changes nothing.
@@ -141,7 +138,7 @@ public record WorkerRights(String node, BarnImage image) {
                         .map(RunSpans::until)
                         .toList();
         return RUN_ID.matcher(retry.run()).matches()
-                && (ends.size() < RETAINED_RUNS
+                && (ends.size() < BarnImage.ENDED_RUNS
                         || retry.run()
                                         .compareTo(
                                                 ID_TIME.format(
