@@ -188,7 +188,7 @@ public final class PeerGate implements ServerInterceptor, GrpcServices.Customize
     }
 
     /** Whether a change only takes a node out of the group, or adds it as a worker. */
-    private static boolean changesOnly(
+    static boolean changesOnly(
             Roster.Node node, SetConfigurationRequestProto change, Roster roster) {
         String name = node.name();
         return change.getMode() == SetConfigurationRequestProto.Mode.COMPARE_AND_SET
