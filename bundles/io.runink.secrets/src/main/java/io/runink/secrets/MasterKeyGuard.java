@@ -41,13 +41,22 @@ record MasterKeyGuard(Barn barn, NodeLink link, MasterKeyFile masterKeys) {
 
     /** Throws unless this node has a master key, or may create the first one of its Barn. */
     void requireKeyOrFirst() {
-        rejectWorker();
         if (!missing()) {
             return;
         }
         BarnImage image = barn.image();
         Set<String> used = required(image.governance().vaults().values());
         used.addAll(Facts.under(Sealer.SIGNING_KEYS, image).keySet());
+        if (Facts.enabled(image) && used.isEmpty() && !link.voters().contains(barn.node())) {
+            throw SecretError.ON_WORKER.exception(
+                    "the cluster uses no master key yet, and worker '"
+                            + barn.node()
+                            + "' cannot create one",
+                    "run the first 'runi secrets put' on one voting node ("
+                            + String.join(", ", link.voters())
+                            + "), and copy its master key file to the other voting nodes");
+        }
+        rejectWorker();
         if (Facts.enabled(image) && !used.isEmpty()) {
             throw SecretError.NO_MASTER_KEY.exception(
                     "the cluster uses master key %s, but '%s' does not exist on node '%s'"

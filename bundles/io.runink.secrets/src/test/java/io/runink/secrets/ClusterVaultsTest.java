@@ -94,7 +94,9 @@ final class ClusterVaultsTest {
     void onlyAVoterCreatesAMasterKeyAndOnlyTheFirst() {
         ClusterVaults first = start("n1");
         assertThatThrownBy(() -> start("n4").put(OWNER, "farm", "door", VALUE))
-                .hasMessageStartingWith("RNK-SECRET-010");
+                .hasMessageStartingWith("RNK-SECRET-010")
+                .hasMessageContainingAll(
+                        "no master key yet", "'runi secrets put' on one voting node (n1, n2, n3)");
 
         first.put(OWNER, "farm", "door", VALUE);
         links.stop("n1");
