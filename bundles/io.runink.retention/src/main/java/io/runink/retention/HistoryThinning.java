@@ -43,12 +43,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shrinks the history at the expense of the deployments that exceed their share of it, before whole
- * days with the runs of all deployments are deleted.
+ * Shrinks the history at the expense of the deployments that exceed their share of it.
  *
  * <p>Replays, erasures and dataset states conclude from the history that no other run has written
- * to a dataset. A record is therefore removed only if an earlier and a later one of its day show
- * the same work with the same outcome. Its span stays, because states also depend on when it ran.
+ * to a dataset. A record is therefore thinned out only if an earlier and a later one of its day
+ * show the same work with the same outcome. Its span stays, because states also depend on when it
+ * ran.
  */
 record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica replica) {
 
@@ -175,14 +175,24 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
                 report.problems().stream().map(Problem::code).toList());
     }
 
+    /** Removes runs from one file, without a trace. */
+    void remove(String name, Set<String> ids) {
+        edit(List.of(name), ids, (_, _) -> new byte[0]);
+    }
+
     private void edit(List<Candidate> runs, BiFunction<String, byte[], byte[]> edit) {
         Set<String> ids = runs.stream().map(Candidate::run).collect(Collectors.toSet());
+        edit(runs.stream().map(it -> it.line().file()).distinct().toList(), ids, edit);
+    }
+
+    private void edit(
+            List<String> names, Set<String> ids, BiFunction<String, byte[], byte[]> edit) {
         UnaryOperator<byte[]> lines =
                 line -> {
                     String id = HistoryFiles.id(new String(line, StandardCharsets.UTF_8));
                     return ids.contains(id) ? edit.apply(id, line) : line;
                 };
-        for (String name : runs.stream().map(it -> it.line().file()).distinct().toList()) {
+        for (String name : names) {
             Path file = files.folder(RetainedDirectory.HISTORY).resolve(name);
             replica.change(List.of(file), () -> rewrite(file, lines));
         }

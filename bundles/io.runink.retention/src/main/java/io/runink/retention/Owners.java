@@ -41,7 +41,7 @@ record Owners(IndexedCatalog catalog) {
 
     /** Divides the files of a directory by owner. */
     Collection<List<Stored>> of(RetainedDirectory kind, List<Stored> files) {
-        if (kind == RetainedDirectory.HISTORY || kind == RetainedDirectory.DAGS) {
+        if (kind == RetainedDirectory.DAGS) {
             return List.of(files);
         }
         SortedMap<String, IndexedCatalog.Day> days = catalog.days();
@@ -53,7 +53,7 @@ record Owners(IndexedCatalog catalog) {
                                 .matcher(file.name())
                                 .replaceAll("")
                                 .transform(it -> repaired.getOrDefault(it, it));
-        Map<Owner, Owner> merged = merged();
+        Function<RunKind, Owner> owner = ofRuns();
         Map<Owner, List<Stored>> owned = new HashMap<>();
         for (var sameDay :
                 files.stream()
@@ -64,15 +64,21 @@ record Owners(IndexedCatalog catalog) {
                     day == null ? _ -> Optional.empty() : day.kinds();
             for (Stored file : sameDay.getValue()) {
                 owned.computeIfAbsent(
-                                kinds.apply(run.apply(file))
-                                        .map(Owner::of)
-                                        .map(it -> root(it.herd(), it.scenario(), merged))
-                                        .orElse(Owner.NONE),
+                                kinds.apply(run.apply(file)).map(owner).orElse(Owner.NONE),
                                 _ -> new ArrayList<>())
                         .add(file);
             }
         }
         return owned.values();
+    }
+
+    /** Returns the owners of runs. Runs that can overrule each other have the same one. */
+    Function<RunKind, Owner> ofRuns() {
+        Map<Owner, Owner> merged = merged();
+        return run -> {
+            Owner own = Owner.of(run);
+            return root(own.herd(), own.scenario(), merged);
+        };
     }
 
     /**

@@ -212,14 +212,8 @@ final class Sweeper implements AutoCloseable {
         Collection<List<Stored>> owned;
         try {
             if (kind == RetainedDirectory.HISTORY) {
-                new HistoryThinning(files, catalog, replica)
-                        .apply(
-                                limits,
-                                all.stream()
-                                        .filter(free)
-                                        .map(Stored::name)
-                                        .collect(Collectors.toSet()));
-                all = files.list(kind);
+                shrinkHistory(limits, all, free, now);
+                return;
             }
             owned = new Owners(catalog).of(kind, all);
         } catch (UncheckedIOException e) {
@@ -236,6 +230,17 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         delete(kind, limits.exceeding(owned, needed, now).stream().filter(free).toList());
+    }
+
+    private void shrinkHistory(
+            RetentionLimits limits, List<Stored> all, Predicate<Stored> free, Instant now) {
+        RetainedDirectory kind = RetainedDirectory.HISTORY;
+        changed = true;
+        HistoryThinning thinning = new HistoryThinning(files, catalog, replica);
+        thinning.apply(
+                limits, all.stream().filter(free).map(Stored::name).collect(Collectors.toSet()));
+        new HistoryEviction(catalog, thinning, it -> delete(kind, List.of(it)))
+                .apply(limits, files.list(kind), free, now);
     }
 
     private void delete(RetainedDirectory kind, List<Stored> old) {

@@ -144,4 +144,32 @@ final class FairRetentionTest {
 
         assertThat(replaced).doesNotExist();
     }
+
+    @Test
+    void runsThatCannotBeThinnedEvictOnlyTheWritersOfTheirDataset() throws Exception {
+        List<RunRecord> distinct = new ArrayList<>();
+        for (int i = 0; i < 4 * RUNS_PER_DAY; i++) {
+            distinct.add(
+                    TestRuns.run(
+                            10_000 + i,
+                            START.plusSeconds(120L * i),
+                            "parts",
+                            "p" + i,
+                            RunStatus.COMPLETED));
+        }
+        RunRecord overruled = TestRuns.run(9999, START, "parts-copy", "", RunStatus.COMPLETED);
+        new RunFiles(home.resolve("history"))
+                .record(Stream.concat(Stream.of(overruled), distinct.stream()).toList());
+        for (RunRecord run : quiet) {
+            Files.setLastModifiedTime(day(run), FileTime.from(run.started()));
+        }
+
+        sweep(RetainedDirectory.HISTORY);
+
+        assertThat(TestRuns.catalog(home).snapshot(List.of()).select(RunFilter.ALL))
+                .containsAll(quiet)
+                .doesNotContain(overruled, distinct.getFirst());
+        assertThat(quiet.stream().mapToLong(it -> day(it).toFile().length()).sum())
+                .isLessThan(1 << 20);
+    }
 }
