@@ -11,8 +11,13 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.error.ErrorType;
+import io.runink.api.error.ExitStatus;
+import io.runink.api.error.Problem;
+import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
+import io.runink.api.plan.RowReplay;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.run.RunOrigin;
@@ -31,6 +36,7 @@ import io.runink.service.quarantine.QuarantineService.RowFilter;
 import io.runink.service.registry.PipelineSource;
 import io.runink.servicekit.testing.Samples;
 import io.runink.servicekit.testing.ServiceBench;
+import io.runink.support.run.KeyTracking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -63,6 +70,7 @@ final class ExternalReplayPlanTest {
     private List<String> key = List.of("id");
     private String mode = "upsert";
     private String where = "";
+    private boolean worker;
     private String source = TABLE;
     private String target = TARGET;
     private final TreeMap<String, List<String>> options = new TreeMap<>();
@@ -79,6 +87,16 @@ final class ExternalReplayPlanTest {
 
         @Override
         public byte[] unseal(String place, String sealed) {
+            if (worker) {
+                throw new RuninkException(
+                        new Problem(
+                                "RNK-SECRET-010",
+                                ErrorType.USER,
+                                ExitStatus.REFUSED,
+                                null,
+                                "no master key",
+                                "use a voting node"));
+            }
             return sealed.getBytes(UTF_8);
         }
     }
@@ -359,5 +377,55 @@ final class ExternalReplayPlanTest {
 
         record("20260103-c", "DE");
         assertThat(replay(false).all()).isFalse();
+    }
+
+    /** Completes a replay that corrects both rows, and returns the next run. */
+    private RunRecord runAfterCorrection() {
+        replay(false, "at = '2'");
+        RowReplay replay = Objects.requireNonNull(bench.runs.requests.getLast().replay());
+        RunOrigin origin =
+                new RunOrigin(
+                        "",
+                        "",
+                        "",
+                        bench.directory.toString(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        null,
+                        new TreeMap<>(),
+                        "",
+                        replay);
+        bench.runs.past.add(run);
+        String id = "20260103-b";
+        bench.runs.records.add(
+                new RunRecord(
+                        id,
+                        "demo",
+                        "people",
+                        Samples.DIGEST,
+                        List.of(),
+                        run.started().plusSeconds(1),
+                        RunStatus.COMPLETED,
+                        List.of(),
+                        run.report(),
+                        origin));
+        bench.barn.submit(new BarnCommand.DiscardRows("demo", RUN, "", replay.settledBy(id)));
+        return record("20260103-c", "DE");
+    }
+
+    @Test
+    void aWorkerWithoutTheKeyFailsOnlyIfAnOutputWouldLoseCorrectedRows() {
+        RunRecord next = runAfterCorrection();
+        KeyTracking tracking = (KeyTracking) quarantine;
+        List<Problem> warnings = new ArrayList<>();
+        assertThat(tracking.begin(next, Set.of("in"), warnings::add).rows()).containsKey("in");
+
+        worker = true;
+        tracking.begin(next, Set.of("in"), warnings::add);
+        assertThat(warnings).extracting(Problem::code).containsExactly("RNK-QUARANTINE-016");
+
+        mode = "replace";
+        assertThatThrownBy(() -> tracking.begin(next, Set.of("in"), warnings::add))
+                .hasMessageStartingWith("RNK-QUARANTINE-019");
     }
 }

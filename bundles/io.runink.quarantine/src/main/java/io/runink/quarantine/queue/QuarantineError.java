@@ -42,7 +42,9 @@ public enum QuarantineError implements ErrorCode {
     /** The run that rejected the rows is held or was discarded. */
     UNPUBLISHED("017", ExitStatus.BAD_INPUT),
     /** A warning: a table may have earlier versions of discarded rows. */
-    VERSIONS_REMAIN("018", ExitStatus.BAD_INPUT);
+    VERSIONS_REMAIN("018", ExitStatus.BAD_INPUT),
+    /** This node cannot decrypt corrections that a replaced output may need. */
+    SEALED_CORRECTIONS("019", ExitStatus.RUN_FAILED);
 
     private final String number;
     private final ExitStatus exit;

@@ -3,6 +3,7 @@ package io.runink.quarantine.replay;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
@@ -10,6 +11,7 @@ import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.table.Tables;
+import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.QueueIndex;
 import io.runink.quarantine.queue.QueueStorage;
 import io.runink.quarantine.queue.RejectingRun;
@@ -38,6 +40,9 @@ final class EarlierRows {
      * minutes.
      */
     private static final int QUEUES_MAX = 2_000;
+
+    private static final String WORKER_WITHOUT_KEY = "RNK-SECRET-010";
+    private static final String NO_KEY = "RNK-SECRET-001";
 
     private final ServiceContext context;
     private final QueueStorage storage;
@@ -121,7 +126,7 @@ final class EarlierRows {
             try {
                 rows.addAll(read.apply(queue));
             } catch (RuninkException e) {
-                obstacles.accept(e.problems().getFirst().message());
+                obstacles.accept(obstacle(e));
             }
             if (rows.size() > KeyedQueue.ROWS_MAX) {
                 rows.subList(KeyedQueue.ROWS_MAX, rows.size()).clear();
@@ -171,7 +176,7 @@ final class EarlierRows {
                                         && (corrected
                                                 ? KeyedQueue.inForce(rejecting, queue, row)
                                                 : !queue.superseded(row)));
-        List<KeyedQueue.Row> rows = corrected ? keyed.corrected(_ -> true) : keyed.open();
+        List<KeyedQueue.Row> rows = corrected ? corrected(keyed, queue.id()) : keyed.open();
         // A replay that is still committing can complete or be abandoned.
         if (rejecting.resolutions().entries().stream()
                 .flatMap(it -> Stream.ofNullable(image.runs().get(it.run())))
@@ -180,6 +185,36 @@ final class EarlierRows {
             queue.selections().put(corrected, new QueueIndex.Selection(conditions, numbers));
         }
         return rows;
+    }
+
+    /** The content of an output must not depend on the node on which its run was placed. */
+    private List<KeyedQueue.Row> corrected(KeyedQueue keyed, String rejecting) {
+        try {
+            return keyed.corrected(_ -> true);
+        } catch (RuninkException e) {
+            String code = e.problems().getFirst().code();
+            boolean keyElsewhere =
+                    code.equals(WORKER_WITHOUT_KEY)
+                            || (code.equals(NO_KEY) && !context.platformBarn().alone());
+            if (keyElsewhere && keyed.replacesReplayedRows()) {
+                throw QuarantineError.SEALED_CORRECTIONS.exception(
+                        "this node has no master key to decrypt the corrections of run '"
+                                + rejecting
+                                + "', so a replaced output could lose the corrected rows",
+                        "use @affinity to run the scenario on nodes that have the key, or copy the"
+                                + " key to this node");
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the reason for a warning, or throws an error that must fail the run. */
+    static String obstacle(RuninkException error) {
+        Problem problem = error.problems().getFirst();
+        if (problem.code().equals(QuarantineError.SEALED_CORRECTIONS.code())) {
+            throw error;
+        }
+        return problem.message();
     }
 
     private boolean sameRows(KeyedSource source, KeyedSource before, RunRecord earlier) {

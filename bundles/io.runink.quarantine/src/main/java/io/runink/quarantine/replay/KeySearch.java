@@ -46,7 +46,7 @@ public final class KeySearch implements KeyTracking.Search {
 
     /**
      * See {@link KeyTracking#begin}. A row that is omitted stays open or is rejected again, so no
-     * error fails a regular run.
+     * error but {@link QuarantineError#SEALED_CORRECTIONS} fails a regular run.
      */
     public KeySearch(
             ServiceContext context,
@@ -75,7 +75,7 @@ public final class KeySearch implements KeyTracking.Search {
             sought.forEach((name, rows) ->
                     messages.put(name, message(Objects.requireNonNull(sources.get(name)), rows)));
         } catch (RuninkException e) {
-            obstacles.add(e.problems().getFirst().message());
+            obstacles.add(EarlierRows.obstacle(e));
         } catch (RuntimeException e) {
             // A queue in the home may have been edited. The message could contain its values.
             obstacles.add("their files are not valid (" + e.getClass().getSimpleName() + ")");

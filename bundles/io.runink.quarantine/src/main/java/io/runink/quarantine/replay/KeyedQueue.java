@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -131,6 +132,19 @@ public final class KeyedQueue {
                         run.resolutions().of(it).isEmpty()
                                 ? row(it, Collections.emptySortedMap(), List.of())
                                 : Optional.empty());
+    }
+
+    /** Returns whether a replayed row is in an output that the next run replaces. */
+    boolean replacesReplayedRows() {
+        return read(it ->
+                        run.resolutions()
+                                .of(it)
+                                .filter(resolution -> !resolution.run().isEmpty())
+                                .flatMap(_ -> row(it, Collections.emptySortedMap(), List.of())))
+                .stream()
+                .map(Row::source)
+                .distinct()
+                .anyMatch(it -> Objects.requireNonNull(now.get(it)).replacesRows());
     }
 
     /** Returns the selected rows that have lasting corrections from completed replays. */

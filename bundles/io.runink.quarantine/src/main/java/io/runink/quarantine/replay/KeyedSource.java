@@ -119,6 +119,13 @@ final class KeyedSource {
                         });
     }
 
+    /** Returns whether an output loses a row that it has if the row is rejected again. */
+    boolean replacesRows() {
+        return sinks().stream()
+                .map(it -> WriteEffect.of(it, flow.plugins()))
+                .anyMatch(it -> it == WriteEffect.REPLACE || it == WriteEffect.REPLACE_PART);
+    }
+
     private static boolean keepsVersions(Node.Sink sink) {
         return sink.options().getOrDefault("mode", List.of()).contains("history");
     }
