@@ -13,6 +13,13 @@ public interface CallListener {
 
     void warn(List<Problem> warnings);
 
+    /** See {@link ProgressListener#starting}. */
+    default void starting(String work) {
+        try (ProgressListener progress = progress()) {
+            progress.starting(work);
+        }
+    }
+
     /** Starts reporting the progress of one task. The task closes the result when it finishes. */
     default ProgressListener progress() {
         return new ProgressListener() {};

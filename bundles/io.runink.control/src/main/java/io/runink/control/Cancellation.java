@@ -5,7 +5,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.control.error.ControlError;
-import io.runink.control.waiting.Contact;
+import io.runink.support.run.Contact;
 import java.time.Duration;
 
 /**

@@ -104,6 +104,11 @@ public final class ControlComponent implements Runs {
     }
 
     @Override
+    public String submit(RunRequest request, @Nullable Duration wait, Consumer<String> starting) {
+        return runs.submit(request, wait, starting);
+    }
+
+    @Override
     public Resolved resolve(RunRequest request) {
         return runs.resolve(request);
     }

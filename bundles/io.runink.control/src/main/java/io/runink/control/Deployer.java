@@ -29,6 +29,7 @@ import io.runink.control.failover.Obstacles;
 import io.runink.control.node.DeploymentOwner;
 import io.runink.control.node.FolderResponder;
 import io.runink.control.partition.PartitionCheck;
+import io.runink.control.waiting.HookCall;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -335,17 +336,7 @@ record Deployer(
     @Override
     public SortedMap<String, News.Call> call(
             Principal who, String herd, String hook, String key, boolean again) {
-        Barn caller = store.as(who);
-        caller.submit(new CallHook(herd, hook, key, again, clock.instant()));
-        SortedMap<String, News.Call> calls = new TreeMap<>();
-        for (Deployed each : caller.image().automation().deployments().values()) {
-            Deployment deployment = each.deployment();
-            if (deployment.herd().equals(herd) && deployment.trigger().hook().equals(hook)) {
-                each.moments().news().calls().stream()
-                        .filter(it -> it.key().equals(key))
-                        .forEach(it -> calls.put(deployment.name(), it));
-            }
-        }
-        return calls;
+        return new HookCall(store, new CallHook(herd, hook, key, again, clock.instant()))
+                .submit(store.as(who));
     }
 }

@@ -9,7 +9,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.control.error.ControlError;
-import io.runink.control.waiting.Contact;
+import io.runink.support.run.Contact;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -90,10 +90,12 @@ final class HeldRuns {
         }
     }
 
-    private void submit(BarnCommand release) throws InterruptedException {
+    private void submit(BarnCommand.ReleaseRun release) throws InterruptedException {
         for (int turns = 0; ; turns++) {
             try {
-                asked.submit(release);
+                // The Barn acknowledges a repeated release without a second effect.
+                new Contact(store, "run", release.run())
+                        .submit(asked, release, _ -> false, _ -> true);
                 return;
             } catch (RuninkException e) {
                 if (turns >= TURNS_MAX || !e.problems().getFirst().code().equals(TAKEN)) {

@@ -35,10 +35,10 @@ import io.runink.control.failover.Obstacles;
 import io.runink.control.node.ClusterMonitor;
 import io.runink.control.node.NodeCapacity;
 import io.runink.control.waiting.AwaitedService;
-import io.runink.control.waiting.Contact;
 import io.runink.control.waiting.Retries;
 import io.runink.control.waiting.WaitReasonCache;
 import io.runink.spi.isolation.Launcher;
+import io.runink.support.run.Contact;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,6 +152,11 @@ final class RunCoordinator implements Runs {
 
     @Override
     public String submit(RunRequest request, @Nullable Duration wait) {
+        return submit(request, wait, _ -> {});
+    }
+
+    @Override
+    public String submit(RunRequest request, @Nullable Duration wait, Consumer<String> starting) {
         if (!services.kernel().server()) {
             throw ControlError.NO_SERVER.exception(
                     "a detached run requires a running server",
@@ -159,7 +164,9 @@ final class RunCoordinator implements Runs {
         }
         Instant started = Instant.now(clock);
         String run = RunIds.next(started, random);
-        if (!enqueue(plan(request), run, started, wait)) {
+        PlannedRun planned = plan(request);
+        starting.accept("run '" + run + "'");
+        if (!enqueue(planned, run, started, wait)) {
             throw ControlError.NO_SERVER.exception(
                     "a node of this cluster runs an older version that does not support queued"
                             + " runs",

@@ -8,7 +8,7 @@ import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.control.waiting.Contact;
+import io.runink.support.run.Contact;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

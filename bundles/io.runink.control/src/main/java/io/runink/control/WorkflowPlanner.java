@@ -23,8 +23,8 @@ import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowAdmission;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowRules;
-import io.runink.control.waiting.Contact;
 import io.runink.control.workflow.ReadyScenarios;
+import io.runink.support.run.Contact;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +131,12 @@ record WorkflowPlanner(
     }
 
     /** See {@link Workflows#open}. */
-    String open(Principal who, List<RunRequest> requests, @Nullable Duration wait, Instant now) {
+    String open(
+            Principal who,
+            List<RunRequest> requests,
+            @Nullable Duration wait,
+            Instant now,
+            Consumer<String> starting) {
         Herd herd = RunPlanner.herd(requests.getFirst(), who, store);
         String id = RunIds.next(now, new SecureRandom());
         Due.Start start = new Due.Start(now, Priority.LIVE, wait == null ? null : now.plus(wait));
@@ -155,6 +161,7 @@ record WorkflowPlanner(
             }
         }
         new Contact(store, "workflow", id)
+                .announce(starting)
                 .start(
                         caller,
                         new BarnCommand.ChangeWorkflow(new WorkflowChange.Open(workflow, null)));

@@ -141,7 +141,16 @@ public final class WorkflowsComponent implements Workflows {
 
     @Override
     public String open(Principal who, List<RunRequest> scenarios, @Nullable Duration wait) {
-        return workflows.open(who, scenarios, wait, clock.instant());
+        return open(who, scenarios, wait, _ -> {});
+    }
+
+    @Override
+    public String open(
+            Principal who,
+            List<RunRequest> scenarios,
+            @Nullable Duration wait,
+            Consumer<String> starting) {
+        return workflows.open(who, scenarios, wait, clock.instant(), starting);
     }
 
     @Override

@@ -7,17 +7,20 @@ import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.deploy.News;
 import io.runink.api.error.RuninkException;
 import io.runink.api.evolution.Change;
 import io.runink.api.run.RunReport;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
-import io.runink.control.waiting.Contact;
+import io.runink.control.waiting.HookCall;
+import io.runink.support.run.Contact;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -113,7 +116,7 @@ final class ContactTest {
                 "DROPPED ANSWERED LATE"
             })
     void aRunStartsAlthoughRequestsAreLost(String losses) {
-        Stream.of(losses.split(" ", -1)).map(Fate::valueOf).forEach(fates::add);
+        lose(losses);
         start("r1");
         assertThat(state.image().automation().queue()).containsOnlyKeys("r1");
     }
@@ -158,5 +161,39 @@ final class ContactTest {
                                     throw unanswered();
                                 }))
                 .isInstanceOf(InterruptedException.class);
+    }
+
+    private void lose(String losses) {
+        Stream.of(losses.split(" ", -1)).map(Fate::valueOf).forEach(fates::add);
+    }
+
+    private Map<String, News.Call> fire(boolean again) {
+        state.submit(
+                new BarnCommand.PutDeployment(Samples.awaiting("farm", "settle"), Samples.START));
+        return new HookCall(
+                        barn, new BarnCommand.CallHook("farm", "load", "k", again, Samples.START))
+                .submit(barn);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DROPPED", "RESPONSE_LOST", "LATE", "ANSWERED DROPPED"})
+    void aHookIsCalledAlthoughRequestsAreLost(String losses) {
+        lose(losses);
+        assertThat(fire(false)).containsOnlyKeys("settle");
+    }
+
+    @Test
+    void theStateConfirmsACommandThatCannotBeRepeated() {
+        lose("RESPONSE_LOST DROPPED");
+        assertThat(fire(true)).containsOnlyKeys("settle");
+        assertThat(state.submitted()).filteredOn(BarnCommand.CallHook.class::isInstance).hasSize(1);
+    }
+
+    @Test
+    void aCommandThatCouldTakeEffectTwiceIsNotRepeated() {
+        lose("LATE");
+        assertThatThrownBy(() -> fire(true))
+                .hasMessageContainingAll("RNK-CONTROL-044", "hook 'load'", "runi deployments show");
+        assertThat(state.submitted()).noneMatch(BarnCommand.CallHook.class::isInstance);
     }
 }

@@ -12,6 +12,7 @@ import io.runink.service.deploy.BackfillDetail;
 import io.runink.service.deploy.BackfillService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.run.Contact;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,8 +34,9 @@ public final class DefaultBackfillService implements BackfillService {
     @Override
     public BackfillDetail create(Caller caller, BackfillRequest request) {
         Backfill backfill = NewBackfill.of(context(caller), triggers, request).backfill();
-        context(caller).barn().submit(new BarnCommand.OpenBackfill(backfill));
-        return show(caller, new BackfillId(backfill.id()));
+        Contact contact = context(caller).starting("backfill", backfill.id());
+        contact.start(context(caller).barn(), new BarnCommand.OpenBackfill(backfill));
+        return contact.read(() -> show(caller, new BackfillId(backfill.id())));
     }
 
     @Override

@@ -155,10 +155,11 @@ public final class DefaultDeploymentService implements DeploymentService {
             }
         }
         if (found.workflow().isEmpty()) {
-            return SubmittedRun.of(context.runs().submit(requests.getFirst(), null));
+            return SubmittedRun.of(context.submit(requests.getFirst(), null));
         }
         new WorkflowCatalog(context, workflows).requireServer();
-        return SubmittedRun.ofWorkflow(workflows.get().open(caller.who(), requests, null));
+        return SubmittedRun.ofWorkflow(
+                new WorkflowCatalog(context, workflows).open(requests, null));
     }
 
     @Override

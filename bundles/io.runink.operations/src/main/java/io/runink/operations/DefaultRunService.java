@@ -202,8 +202,7 @@ public final class DefaultRunService implements RunService {
                             .submitRetry(caller, WorkflowService.WorkflowRetry.of(request.id()))
                             .id());
         }
-        return SubmittedRun.of(
-                context(caller).runs().submit(retryOf(caller, request), request.timeout()));
+        return SubmittedRun.of(context(caller).submit(retryOf(caller, request), request.timeout()));
     }
 
     private RunRequest retryOf(Caller caller, RetryRequest request) {

@@ -18,10 +18,10 @@ import io.runink.service.workflow.WorkflowDetail;
 import io.runink.service.workflow.WorkflowService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.run.Contact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -71,12 +71,14 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
 
     @Override
     public WorkflowDetail cancel(Caller caller, WorkflowId workflow) {
-        return show(
-                caller,
-                change(
-                        caller,
-                        workflow,
-                        it -> new WorkflowChange.Cancel(it, caller.who().toString())));
+        String id = recovered(caller, workflow.id()).id();
+        catalog(caller)
+                .context()
+                .barn()
+                .submit(
+                        new BarnCommand.ChangeWorkflow(
+                                new WorkflowChange.Cancel(id, caller.who().toString())));
+        return show(caller, new WorkflowId(id));
     }
 
     @Override
@@ -87,29 +89,23 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
     @Override
     public WorkflowDetail submitRetry(Caller caller, WorkflowRetry retry) {
         catalog(caller).requireServer();
-        return show(caller, reopen(caller, retry));
+        WorkflowId workflow = reopen(caller, retry);
+        return new Contact(catalog(caller).context().platformBarn(), "workflow", workflow.id())
+                .read(() -> show(caller, workflow));
     }
 
     private WorkflowId reopen(Caller caller, WorkflowRetry retry) {
-        return change(
-                caller,
-                new WorkflowId(retry.id()),
-                id -> {
-                    List<String> from = new ArrayList<>(retry.from());
-                    from.addAll(
-                            refresh.get().changedScenarios(caller, catalog(caller).require(id)));
-                    return new WorkflowChange.Retry(id, from);
-                });
+        Workflow workflow = recovered(caller, retry.id());
+        List<String> from = new ArrayList<>(retry.from());
+        from.addAll(refresh.get().changedScenarios(caller, workflow));
+        catalog(caller).retry(workflow, from);
+        return new WorkflowId(workflow.id());
     }
 
-    private WorkflowId change(
-            Caller caller, WorkflowId workflow, Function<String, WorkflowChange> change) {
+    private Workflow recovered(Caller caller, String id) {
         // This service appears only after the agent has ended the runs that a crash left open.
         Workflows _ = workflows.get();
-        WorkflowCatalog catalog = catalog(caller);
-        String id = catalog.require(workflow.id()).id();
-        catalog.context().barn().submit(new BarnCommand.ChangeWorkflow(change.apply(id)));
-        return new WorkflowId(id);
+        return catalog(caller).require(id);
     }
 
     @Override

@@ -162,7 +162,7 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
         }
         ReplayPlan plan = plan(context, request.repair());
         ReplayScope scope = plan.scope();
-        String run = context.runs().submit(plan.request(), request.maxWait());
+        String run = context.submit(plan.request(), request.maxWait());
         return new SubmittedReplay(run, RunStatus.PENDING.text(), scope);
     }
 

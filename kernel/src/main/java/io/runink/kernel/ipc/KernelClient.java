@@ -188,7 +188,9 @@ public final class KernelClient {
                 "see '"
                         + home.logs().resolve("server.log")
                         + "', and check 'runi "
-                        + (work.startsWith("workflow") ? "workflows" : "runs")
+                        + (work.startsWith("workflow")
+                                ? "workflows"
+                                : work.startsWith("backfill") ? "backfill" : "runs")
                         + " list' before trying again");
     }
 

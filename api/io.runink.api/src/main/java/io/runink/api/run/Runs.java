@@ -42,6 +42,11 @@ public interface Runs {
      */
     String submit(RunRequest request, @Nullable Duration wait);
 
+    /** Queues a detached run, after naming it as {@link RunListener#starting} does. */
+    default String submit(RunRequest request, @Nullable Duration wait, Consumer<String> starting) {
+        return submit(request, wait);
+    }
+
     /**
      * A request as {@link #submit} would plan it.
      *

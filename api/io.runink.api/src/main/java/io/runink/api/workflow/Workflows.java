@@ -22,6 +22,15 @@ public interface Workflows {
      */
     String open(Principal who, List<RunRequest> scenarios, @Nullable Duration wait);
 
+    /** Stores a workflow, after naming it as {@link RunListener#starting} does. */
+    default String open(
+            Principal who,
+            List<RunRequest> scenarios,
+            @Nullable Duration wait,
+            Consumer<String> starting) {
+        return open(who, scenarios, wait);
+    }
+
     /**
      * Waits until a workflow has ended, or only held runs remain. Without a server, it also starts
      * the runs. Interrupting the caller cancels the workflow.

@@ -9,14 +9,17 @@ import io.runink.api.error.TrustStoreHint;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.forward.CommandStream;
 import io.runink.support.TlsTrust;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -24,9 +27,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for a Runink server. */
@@ -103,9 +106,6 @@ final class RemoteServer implements AutoCloseable {
         void take(String text);
     }
 
-    /** A chunk of a command's output, or its exit status. */
-    private record Said(@Nullable String out, @Nullable String err, @Nullable Integer exit) {}
-
     /**
      * Executes a command on the server.
      *
@@ -139,21 +139,12 @@ final class RemoteServer implements AutoCloseable {
                             lines.lines().collect(Collectors.joining("\n")),
                             exit(answer.statusCode()));
                 }
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    // An empty line is a heartbeat.
-                    if (!line.isEmpty()) {
-                        Said said = Json.read(line.getBytes(StandardCharsets.UTF_8), Said.class);
-                        if (said.exit() != null) {
-                            return said.exit();
-                        }
-                        out.take(Objects.requireNonNullElse(said.out(), ""));
-                        err.take(Objects.requireNonNullElse(said.err(), ""));
-                    }
-                }
+                return CommandStream.relay(lines, out::take, err::take);
             }
-            throw new IOException("the response is incomplete");
-        } catch (IOException e) {
+        } catch (ConnectException | HttpConnectTimeoutException | SSLException e) {
             throw away(e);
+        } catch (IOException e) {
+            throw CommandStream.lost("");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ServiceError.SERVER_AWAY.exception("the command was interrupted", "try again");

@@ -11,7 +11,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowPart.State;
-import io.runink.control.waiting.Contact;
+import io.runink.support.run.Contact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

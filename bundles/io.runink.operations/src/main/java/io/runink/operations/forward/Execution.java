@@ -4,7 +4,9 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeLink;
 import io.runink.json.Json;
+import io.runink.service.CallListener;
 import io.runink.service.Caller;
+import io.runink.service.ProgressListener;
 import io.runink.service.Workspace;
 import io.runink.service.cluster.ClusterAdmin;
 import io.runink.servicekit.Services;
@@ -29,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One forwarded call on the voting node. */
-final class Execution {
+final class Execution implements CallListener {
     private static final Logger LOG = LoggerFactory.getLogger(Execution.class);
 
     private final Services services;
@@ -40,6 +42,7 @@ final class Execution {
     private volatile byte[] outcome = new byte[0];
     private volatile @Nullable FileChannel file;
     private volatile boolean closed;
+    private volatile String work = "";
 
     Execution(Services services, Supplier<ClusterAdmin> admin) {
         this.services = services;
@@ -77,7 +80,7 @@ final class Execution {
                         call.who(),
                         Workspace.remote(services.kernel().workspace()),
                         call.access(),
-                        warnings::addAll,
+                        this,
                         call.herd());
         return call.name().equals(Message.BACKUP)
                 ? backup(caller, Message.parse(call.request(), Message.BackupOptions.class))
@@ -116,11 +119,27 @@ final class Execution {
     }
 
     /** Returns the state, after waiting briefly for the call to finish. */
-    Message.State await(Duration timeout) throws InterruptedException {
+    Message.Status await(Duration timeout) throws InterruptedException {
         if (!done.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            return Message.State.RUNNING;
+            return new Message.Status(Message.State.RUNNING, work);
         }
-        return outcome.length == 0 ? Message.State.UNKNOWN : Message.State.DONE;
+        return new Message.Status(
+                outcome.length == 0 ? Message.State.UNKNOWN : Message.State.DONE, work);
+    }
+
+    @Override
+    public void warn(List<Problem> problems) {
+        warnings.addAll(problems);
+    }
+
+    @Override
+    public ProgressListener progress() {
+        return new ProgressListener() {
+            @Override
+            public void starting(String name) {
+                work = name;
+            }
+        };
     }
 
     synchronized boolean isRunning() {

@@ -73,7 +73,7 @@ public final class ForwardResponder implements NodeResponder {
                 execution(key).start(Objects.requireNonNull(message.call()));
                 yield new byte[0];
             }
-            case POLL -> state(key).name().getBytes(StandardCharsets.UTF_8);
+            case POLL -> Json.bytes(status(key));
             case OUTCOME -> execution(key).outcome(message.offset());
             case FILE -> execution(key).file(message.offset());
             case CLOSE -> {
@@ -115,9 +115,11 @@ public final class ForwardResponder implements NodeResponder {
         return open.execution();
     }
 
-    private Message.State state(Key key) throws IOException {
+    private Message.Status status(Key key) throws IOException {
         try {
-            return calls.containsKey(key) ? execution(key).await(POLL) : Message.State.UNKNOWN;
+            return calls.containsKey(key)
+                    ? execution(key).await(POLL)
+                    : new Message.Status(Message.State.UNKNOWN, "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

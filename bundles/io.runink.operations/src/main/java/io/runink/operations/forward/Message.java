@@ -29,7 +29,7 @@ record Message(Step step, String id, long offset, @Nullable Call call) {
         OPEN,
         /** Starts the call, unless it has started. */
         START,
-        /** Returns the name of a {@link State}. */
+        /** Returns a {@link Status}. */
         POLL,
         /** Returns a part of the {@link Outcome}; empty at its end. */
         OUTCOME,
@@ -44,6 +44,9 @@ record Message(Step step, String id, long offset, @Nullable Call call) {
         DONE,
         UNKNOWN
     }
+
+    /** The state of a call, and what it has last started, as in {@code run 'ID'}, or "". */
+    record Status(State state, String work) {}
 
     /** The caller, and the request as JSON. */
     record Call(String name, Principal who, String herd, String access, String request) {}

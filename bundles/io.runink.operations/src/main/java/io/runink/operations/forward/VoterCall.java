@@ -42,6 +42,8 @@ final class VoterCall implements AutoCloseable {
     /** Whether contact was lost. The call then continues, instead of stopping halfway. */
     private boolean lost;
 
+    private String work = "";
+
     private VoterCall(NodeLink link, String node, String id) {
         this.link = link;
         this.node = node;
@@ -107,7 +109,12 @@ final class VoterCall implements AutoCloseable {
         var _ = repeat(start);
         Message.State state;
         do {
-            state = Message.State.valueOf(new String(repeat(Step.POLL, 0), StandardCharsets.UTF_8));
+            Message.Status status = Json.read(repeat(Step.POLL, 0), Message.Status.class);
+            if (!status.work().isEmpty() && !status.work().equals(work)) {
+                work = status.work();
+                caller.listener().starting(work);
+            }
+            state = status.state();
         } while (state == Message.State.RUNNING);
         if (state == Message.State.UNKNOWN) {
             throw unknown("it has restarted, or its log has an error");
@@ -191,7 +198,9 @@ final class VoterCall implements AutoCloseable {
     private RuntimeException unknown(String reason) {
         return ServiceError.FORWARD_LOST.exception(
                 "the outcome of the command on node '" + node + "' is unknown: " + reason,
-                "check whether it took effect before you repeat it");
+                work.isEmpty()
+                        ? "check whether it took effect before you repeat it"
+                        : "look for " + work + " in 'runi runs list' before you repeat it");
     }
 
     @Override

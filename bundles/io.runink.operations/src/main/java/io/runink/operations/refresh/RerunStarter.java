@@ -1,9 +1,7 @@
 package io.runink.operations.refresh;
 
 import io.runink.api.access.Action;
-import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.barn.WorkflowChange;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.BookmarkMode;
@@ -11,6 +9,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunRequest;
 import io.runink.api.task.TaskState;
+import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.Workflows;
 import io.runink.operations.deploy.DeploymentRequests;
 import io.runink.operations.state.Job;
@@ -46,20 +45,15 @@ public record RerunStarter(
             case REREAD ->
                     run(request(job, image).rereading(BookmarkMode.RESTART.addedTo(Map.of())));
             case CONTINUE_WORKFLOW -> {
-                String id = job.workflow().orElseThrow().id();
-                context.barn()
-                        .submit(
-                                new BarnCommand.ChangeWorkflow(
-                                        new WorkflowChange.Retry(
-                                                id, Rerun.scenarios(rerun.due()))));
-                yield follow(id);
+                Workflow workflow = job.workflow().orElseThrow();
+                new WorkflowCatalog(context, workflows)
+                        .retry(workflow, Rerun.scenarios(rerun.due()));
+                yield follow(workflow.id());
             }
             case NEW_WORKFLOW ->
                     follow(
-                            workflows
-                                    .get()
+                            new WorkflowCatalog(context, workflows)
                                     .open(
-                                            context.who(),
                                             job
                                                     .deployed()
                                                     .orElseThrow()
@@ -86,7 +80,7 @@ public record RerunStarter(
 
     private Optional<String> run(RunRequest request) {
         if (context.kernel().server()) {
-            context.runs().submit(exclusive(request), null);
+            context.submit(exclusive(request), null);
         } else {
             context.run(request);
         }

@@ -149,7 +149,7 @@ public final class Launch {
 
     private LaunchResult runWorkflow(LaunchObserver observer) {
         List<RunRequest> requests = workflowRequests();
-        String id = workflows.get().open(context.who(), requests, request.timeout());
+        String id = new WorkflowCatalog(context, workflows).open(requests, request.timeout());
         WorkflowDetail workflow =
                 new WorkflowCatalog(context, workflows)
                         .follow(
@@ -228,7 +228,8 @@ public final class Launch {
         if (isWorkflow()) {
             new WorkflowCatalog(context, workflows).requireServer();
             return SubmittedRun.ofWorkflow(
-                    workflows.get().open(context.who(), workflowRequests(), request.timeout()));
+                    new WorkflowCatalog(context, workflows)
+                            .open(workflowRequests(), request.timeout()));
         }
         if (pipelines.size() > 1) {
             throw ServiceError.WRONG_USAGE.exception(
@@ -238,7 +239,7 @@ public final class Launch {
                     "select one with --name");
         }
         RunRequest run = runRequest(pipelines.getFirst().archive());
-        return SubmittedRun.of(context.runs().submit(run, request.timeout()));
+        return SubmittedRun.of(context.submit(run, request.timeout()));
     }
 
     private RunRequest runRequest(DagArchive archive) {

@@ -1,9 +1,12 @@
 package io.runink.operations.workflow;
 
+import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.WorkflowChange;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.api.run.WaitReason;
 import io.runink.api.scenario.WorkflowStep;
@@ -19,6 +22,7 @@ import io.runink.service.workflow.WorkflowDetail;
 import io.runink.service.workflow.WorkflowDetail.WorkflowDependency;
 import io.runink.service.workflow.WorkflowDetail.WorkflowScenario;
 import io.runink.servicekit.context.ServiceContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +36,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds and describes the workflows that the caller may see. */
 public record WorkflowCatalog(ServiceContext context, Supplier<Workflows> workflows) {
@@ -88,6 +93,38 @@ public record WorkflowCatalog(ServiceContext context, Supplier<Workflows> workfl
                     "a detached workflow requires a running server",
                     "start one with 'runi server start'");
         }
+    }
+
+    /** See {@link Workflows#open}. */
+    public String open(List<RunRequest> scenarios, @Nullable Duration wait) {
+        return workflows
+                .get()
+                .open(context.who(), scenarios, wait, context.caller().listener()::starting);
+    }
+
+    /** Starts the next attempt. The command is sent once, because each copy could start one. */
+    public void retry(Workflow before, List<String> from) {
+        String id = before.id();
+        context.starting("workflow", id)
+                .submit(
+                        context.barn(),
+                        new BarnCommand.ChangeWorkflow(new WorkflowChange.Retry(id, from)),
+                        it ->
+                                retried(
+                                        before,
+                                        it.automation().workflows().getOrDefault(id, before),
+                                        from),
+                        _ -> false);
+    }
+
+    /** Another user's retry does not count unless it has restarted the same scenarios. */
+    private static boolean retried(Workflow before, Workflow now, List<String> from) {
+        return now.attempt() > before.attempt()
+                && now.members().stream()
+                        .map(it -> it.step().scenario())
+                        .filter(it -> !now.partOf(it).equals(before.partOf(it)))
+                        .collect(Collectors.toSet())
+                        .containsAll(from);
     }
 
     /** Waits for a workflow, and passes on each run that ends. */

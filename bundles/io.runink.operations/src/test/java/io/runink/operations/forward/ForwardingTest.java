@@ -124,6 +124,18 @@ final class ForwardingTest {
     }
 
     @Test
+    void anUnknownOutcomeNamesTheRunThatTheCallHasStarted() {
+        links.start("n1", List.of(new ForwardResponder(voter.provider())));
+        work =
+                () -> {
+                    callers.getFirst().listener().starting("run 'r1'");
+                    throw new IllegalStateException("a crash");
+                };
+
+        assertThatThrownBy(this::detokenize).hasMessageContainingAll("RNK-CLI-084", "run 'r1'");
+    }
+
+    @Test
     void withoutAVoterThatHasTheKeyNothingExecutes() {
         provide(Sealer.class, (_, _, _) -> false);
         links.start("n1", List.of(new ForwardResponder(voter.provider())));

@@ -19,6 +19,7 @@ import io.runink.service.ProgressListener;
 import io.runink.service.Workspace;
 import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.Services;
+import io.runink.support.run.Contact;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +99,16 @@ public record ServiceContext(Services services, Caller caller) {
     public RunReport run(RunRequest request, @Nullable Duration wait) {
         DagStore.rejectInternal(request.archive().dag());
         return runUnchecked(request, wait);
+    }
+
+    /** Queues a detached run, and returns its ID. The caller's listener learns the ID first. */
+    public String submit(RunRequest request, @Nullable Duration wait) {
+        return runs().submit(request, wait, caller.listener()::starting);
+    }
+
+    /** Names work to the caller, and returns the means to submit it. */
+    public Contact starting(String kind, String id) {
+        return new Contact(platformBarn(), kind, id).announce(caller.listener()::starting);
     }
 
     /** Also runs a pipeline that {@link InternalRuns} has derived. */

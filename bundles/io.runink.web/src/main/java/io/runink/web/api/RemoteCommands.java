@@ -85,7 +85,8 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
                                     "",
                                     Map.of(),
                                     caller.who(),
-                                    files));
+                                    files,
+                                    lines::started));
         } finally {
             heartbeat.interrupt();
         }
@@ -120,6 +121,14 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
             out.write((line.isEmpty() ? "" : Json.text(line)).getBytes(StandardCharsets.UTF_8));
             out.write('\n');
             out.flush();
+        }
+
+        void started(String work) {
+            try {
+                write(Map.of("started", work));
+            } catch (IOException e) {
+                // The command continues without its caller.
+            }
         }
 
         PrintStream stream(String name) {

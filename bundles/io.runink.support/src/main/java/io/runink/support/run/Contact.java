@@ -1,4 +1,4 @@
-package io.runink.control.waiting;
+package io.runink.support.run;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -6,17 +6,18 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
-import io.runink.control.error.ControlError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The requests of a command for the run or workflow that it starts. That work continues without the
- * command, so a failed request must not look like failed work.
+ * The requests of a command for the work that it starts. That work continues without the command,
+ * so a failed request must not look like failed work.
  *
- * @param kind {@code run} or {@code workflow}
+ * @param kind {@code run}, {@code workflow}, {@code backfill} or {@code hook}
  */
 public record Contact(Barn barn, String kind, String id) {
     /** The Barn's error code for a request that timed out. */
@@ -68,8 +69,17 @@ public record Contact(Barn barn, String kind, String id) {
 
     /** Like {@link #run}, but an interrupt is reported as an unknown outcome. */
     public void insist(Runnable requests) {
+        boolean _ =
+                read(() -> {
+                    requests.run();
+                    return true;
+                });
+    }
+
+    /** Like {@link #ask}, but an interrupt is reported as an unknown outcome. */
+    public <T> T read(Supplier<T> request) {
         try {
-            run(requests);
+            return ask(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RuninkException(unknown());
@@ -83,32 +93,57 @@ public record Contact(Barn barn, String kind, String id) {
      * @param caller the Barn with the user's privileges
      */
     public void start(Barn caller, BarnCommand command) {
+        submit(caller, command, this::exists, _ -> true);
+    }
+
+    /**
+     * Submits a command, and consults the state if its response is lost.
+     *
+     * @param applied whether a state proves that the command has taken effect
+     * @param repeatable whether the Barn would apply only one of two copies. A command that has had
+     *     no effect yet may still arrive.
+     */
+    public void submit(
+            Barn caller,
+            BarnCommand command,
+            Predicate<BarnImage> applied,
+            Predicate<BarnImage> repeatable) {
         for (int attempt = 1; ; attempt++) {
             try {
                 caller.submit(command);
                 return;
             } catch (RuninkException e) {
-                if ((attempt > 1 || unanswered(e)) && exists(e)) {
+                if (attempt == 1 && !unanswered(e)) {
+                    throw rejected(e);
+                }
+                BarnImage image = read(barn::image);
+                if (applied.test(image)) {
                     return;
                 }
                 if (!unanswered(e)) {
-                    throw e.problems().getFirst().code().equals(CLOSED) ? lost(e) : e;
+                    throw rejected(e);
                 }
-                if (attempt == SUBMISSIONS) {
+                if (attempt == SUBMISSIONS || !repeatable.test(image)) {
                     throw lost(e);
                 }
             }
         }
     }
 
-    private boolean exists(RuninkException cause) {
-        try {
-            BarnImage image = ask(barn::image);
-            return image.runs().containsKey(id) || image.automation().workflows().containsKey(id);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw lost(cause);
-        }
+    private RuninkException rejected(RuninkException error) {
+        return error.problems().getFirst().code().equals(CLOSED) ? lost(error) : error;
+    }
+
+    private boolean exists(BarnImage image) {
+        return image.runs().containsKey(id)
+                || image.automation().workflows().containsKey(id)
+                || image.automation().backfills().containsKey(id);
+    }
+
+    /** Passes on the name of the work, which a client shows if it loses this process. */
+    public Contact announce(Consumer<String> starting) {
+        starting.accept(kind + " '" + id + "'");
+        return this;
     }
 
     private static boolean unanswered(RuninkException error) {
@@ -123,8 +158,14 @@ public record Contact(Barn barn, String kind, String id) {
 
     /** Returns the problem of a command that cannot learn the outcome. */
     public Problem unknown() {
-        return ControlError.CONTACT_LOST.problem(
+        String lookup =
+                switch (kind) {
+                    case "hook" -> "deployments show NAME";
+                    case "backfill" -> "backfill show " + id;
+                    default -> kind + "s show " + id;
+                };
+        return ContactError.LOST.problem(
                 "the outcome of %s '%s' is unknown, and it may still complete".formatted(kind, id),
-                "see 'runi %ss show %s' before you start it again".formatted(kind, id));
+                "see 'runi " + lookup + "' before you start it again");
     }
 }
