@@ -31,7 +31,8 @@ public record DatasetUri(String scheme, Path path) {
                     Pattern.DOTALL);
 
     /** The schemes of programs, and of tasks that have no dataset. */
-    private static final Set<String> PROGRAMS = Set.of("python", "singer", "command", "wait");
+    private static final Set<String> PROGRAMS =
+            Set.of("python", "singer", "command", "wait", "dbt");
 
     /** The path of a sink that discards its rows. */
     public static final Path DISCARD = Path.of("/dev/null");

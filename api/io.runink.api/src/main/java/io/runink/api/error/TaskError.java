@@ -10,7 +10,9 @@ public enum TaskError implements ErrorCode {
     NOT_UNDECIDED("RNK-TASK-006", ExitStatus.RUN_FAILED),
     REJECTED("RNK-TASK-007", ExitStatus.RUN_FAILED),
     NOT_RETRIED("RNK-TASK-008", ExitStatus.RUN_FAILED),
-    NOT_REPEATED("RNK-TASK-009", ExitStatus.DONE);
+    NOT_REPEATED("RNK-TASK-009", ExitStatus.DONE),
+    PARTS_LOST("RNK-TASK-010", ExitStatus.RUN_FAILED),
+    NOT_TRIGGERED("RNK-TASK-011", ExitStatus.DONE);
 
     private final String code;
     private final ExitStatus exit;

@@ -3,6 +3,7 @@ package io.runink.api.slice;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RowBalance;
 import io.runink.api.run.RunReport;
+import io.runink.api.task.TaskPart;
 import io.runink.api.task.TaskRows;
 import io.runink.api.task.TaskState;
 import java.time.Instant;
@@ -53,8 +54,38 @@ public sealed interface SliceMessage {
      *
      * @param memo the state that the task stored when it last waited
      * @param stored the result of an earlier attempt, which replaces the call; otherwise null
+     * @param earlier the parts of earlier attempts, by ID
      */
-    record TaskCall(String key, String memo, @Nullable TaskRows stored) implements SliceMessage {}
+    record TaskCall(
+            String key,
+            String memo,
+            @Nullable TaskRows stored,
+            Map<String, TaskPart.Progress> earlier)
+            implements SliceMessage {
+        public TaskCall {
+            earlier = earlier == null ? Map.of() : Map.copyOf(earlier);
+        }
+
+        /** Creates the call of a task without earlier parts. */
+        public TaskCall(String key, String memo, @Nullable TaskRows stored) {
+            this(key, memo, stored, Map.of());
+        }
+    }
+
+    /** Slice: a part of its task has changed. */
+    record PartChanged(TaskPart part) implements SliceMessage {
+        public PartChanged {
+            Objects.requireNonNull(part, "part is null");
+        }
+    }
+
+    /** Slice: the next complete lines of a file that its task retains. */
+    record Artifact(String name, byte[] lines) implements SliceMessage {
+        public Artifact {
+            Objects.requireNonNull(name, "name is null");
+            Objects.requireNonNull(lines, "lines is null");
+        }
+    }
 
     /**
      * Slice: its task is about to begin, or has returned. It waits for a {@link TaskCall}.

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the task's name in the DAG
  * @param work identifies the deployment, scenario, partition and parameter values, so that a
  *     backfill continues an unfinished task; empty for an unpartitioned run
- * @param writes the absolute URIs that the task declares that it writes
+ * @param writes the absolute URIs that the task declares that it writes, and those of its parts
+ *     that deployments await
  * @param since when that run first started, which is when its timeout began
  * @param phase the progress of its effect
  * @param memo the state that the task stored when it last waited; empty for none
@@ -153,6 +154,12 @@ public record TaskState(
     public TaskState in(Phase next, String nextMemo, @Nullable TaskRows result) {
         return new TaskState(
                 key, herd, run, node, work, writes, since, next, nextMemo, null, result, decidedBy);
+    }
+
+    /** Returns a copy that writes other datasets. */
+    public TaskState writing(List<String> uris) {
+        return new TaskState(
+                key, herd, run, node, work, uris, since, phase, memo, pause, rows, decidedBy);
     }
 
     /** Returns a copy that waits. */

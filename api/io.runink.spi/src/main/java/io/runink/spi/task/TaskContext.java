@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param state the state of the last {@link TaskResult.Wait}; empty in the first call
  * @param source the URI, options, secrets, network and result contract
  * @param log receives lines for the run's output, which unlike errors may contain row values
+ * @param reporter receives the parts and files of the task
  */
 public record TaskContext(
         String task,
@@ -23,7 +24,19 @@ public record TaskContext(
         String key,
         String state,
         SourceContext source,
-        Consumer<String> log) {
+        Consumer<String> log,
+        TaskReporter reporter) {
+
+    /** Creates a context that discards parts and files. */
+    public TaskContext(
+            String task,
+            String target,
+            String key,
+            String state,
+            SourceContext source,
+            Consumer<String> log) {
+        this(task, target, key, state, source, log, TaskReporter.NONE);
+    }
 
     /** Returns the values of all parameters of the run, by name. */
     public SortedMap<String, BoundValue> parameters() {

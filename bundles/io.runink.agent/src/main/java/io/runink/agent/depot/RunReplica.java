@@ -11,6 +11,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import io.runink.support.run.KeyTracking;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,12 +95,17 @@ public final class RunReplica {
     }
 
     private void publishStart(Assignment attempt, AttemptLog log) {
+        if (log.equals(executing.get(attempt.run())) && Files.exists(lineage(attempt))) {
+            publishEarly(lineage(attempt), attempt);
+        }
+    }
+
+    /** Tries once to publish a file that {@link #finish} publishes in any case. */
+    public void publishEarly(Path file, Assignment attempt) {
         try {
-            if (log.equals(executing.get(attempt.run())) && Files.exists(lineage(attempt))) {
-                replica.publish(List.of(lineage(attempt)), attempt.run(), attempt.token());
-            }
+            replica.publish(List.of(file), attempt.run(), attempt.token());
         } catch (RuninkException e) {
-            LOG.debug("the start of run '{}' will be published with its end", attempt.run(), e);
+            LOG.debug("'{}' will be published at the end of its run", file, e);
         }
     }
 
@@ -140,9 +147,9 @@ public final class RunReplica {
             offer(rows(attempt.run()).stream().filter(Files::exists).toList());
         }
         List<Path> files = new ArrayList<>(log.store());
-        if (Files.exists(lineage(attempt))) {
-            files.add(lineage(attempt));
-        }
+        Stream.of(lineage(attempt), PartFile.of(FileKind.LINEAGE.in(home), attempt.run()).path())
+                .filter(Files::exists)
+                .forEach(files::add);
         try {
             publish(files, attempt);
         } catch (RuninkException e) {

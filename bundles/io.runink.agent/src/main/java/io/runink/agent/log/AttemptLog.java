@@ -2,6 +2,7 @@ package io.runink.agent.log;
 
 import io.runink.api.log.ServerLog;
 import io.runink.api.plan.Assignment;
+import io.runink.support.home.ArtifactFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public record AttemptLog(Path home, Assignment attempt, String node, ServerLog.P
                     files.add(it.file());
                 }
             }
+            files.addAll(new ArtifactFiles(home, attempt.run()).files());
             files.add(new ServerLog(home).copy(attempt, node, from));
         } catch (IOException e) {
             LOG.warn("the log of run '{}' cannot be copied: {}", attempt.run(), e.toString());

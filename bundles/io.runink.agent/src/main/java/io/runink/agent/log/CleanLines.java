@@ -101,16 +101,9 @@ final class CleanLines {
 
     private String take(int length) {
         secret.or(redactor.find(line.toString()));
-        StringBuilder clean = new StringBuilder(length);
-        for (int i = 0; i < length; i++) {
-            if (!secret.get(i)) {
-                clean.append(line.charAt(i));
-            } else if (i == 0 || !secret.get(i - 1)) {
-                clean.append("***");
-            }
-        }
+        String clean = Redactor.hide(line.substring(0, length), secret);
         secret = secret.get(length, line.length());
         line.delete(0, length);
-        return PlainText.lines(new String(clean.toString().getBytes(ISO_8859_1), UTF_8));
+        return PlainText.lines(new String(clean.getBytes(ISO_8859_1), UTF_8));
     }
 }

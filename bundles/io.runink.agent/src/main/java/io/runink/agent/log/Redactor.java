@@ -135,4 +135,17 @@ final class Redactor {
         }
         return new String(units.toString().getBytes(UTF_8), ISO_8859_1);
     }
+
+    /** Replaces each sequence of the marked positions with three asterisks. */
+    static String hide(String line, BitSet secret) {
+        StringBuilder clean = new StringBuilder(line.length());
+        for (int i = 0; i < line.length(); i++) {
+            if (!secret.get(i)) {
+                clean.append(line.charAt(i));
+            } else if (i == 0 || !secret.get(i - 1)) {
+                clean.append("***");
+            }
+        }
+        return clean.toString();
+    }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.runink.api.secret.SecretProvider;
 import io.runink.posix.Pipes;
 import io.runink.posix.Posix;
+import io.runink.support.home.ArtifactFiles;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ public final class RunOutput implements AutoCloseable {
 
     private final Path directory;
     private final String node;
+    private final ArtifactWriter artifacts;
     private final Redactor redactor = new Redactor();
     private final Map<String, StepLog> logs = new ConcurrentHashMap<>();
     private final Map<String, CleanLines> printed = new ConcurrentHashMap<>();
@@ -53,6 +55,7 @@ public final class RunOutput implements AutoCloseable {
      */
     public RunOutput(Path home, String run, String node) {
         this.node = node;
+        this.artifacts = new ArtifactWriter(new ArtifactFiles(home, run), redactor);
         this.directory = Segment.directory(home, run);
     }
 
@@ -101,6 +104,14 @@ public final class RunOutput implements AutoCloseable {
     public void print(String step, byte[] bytes) {
         CleanLines lines = printed.computeIfAbsent(step, _ -> new CleanLines(redactor));
         log(step).append(lines.add(bytes, bytes.length));
+    }
+
+    /** Stores the next lines of an artifact, or notes in a step's output why that failed. */
+    public void artifact(String step, String name, byte[] lines) {
+        artifacts
+                .append(name, lines)
+                .ifPresent(it ->
+                        line(step, "Artifact '" + name + "' is not retained, because " + it + "."));
     }
 
     /** Returns a filter for {@link io.runink.spi.isolation.SliceProcess#filterOutput}. */

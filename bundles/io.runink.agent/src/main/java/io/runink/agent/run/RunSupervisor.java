@@ -177,7 +177,7 @@ public final class RunSupervisor implements Runnable {
         if (!task.resumed()) {
             context.events().of(archive).started(assignment);
         }
-        Optional<List<Problem>> alone = task.withoutSlices(warnings);
+        Optional<List<Problem>> alone = task.withoutSlices(context, warnings);
         RunReport report =
                 alone.isEmpty()
                         ? execute()

@@ -4,6 +4,7 @@ import io.runink.agent.commit.Cancellations;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.report.Reports;
 import io.runink.agent.slice.RunningSlice;
+import io.runink.agent.task.PartLog;
 import io.runink.agent.task.RunTask;
 import io.runink.api.barn.Barn;
 import io.runink.api.error.Problem;
@@ -27,6 +28,7 @@ final class TaskPhase {
     private static final Logger LOG = LoggerFactory.getLogger(TaskPhase.class);
 
     private final @Nullable RunTask task;
+    private @Nullable PartLog parts;
     private boolean called;
 
     TaskPhase(@Nullable RunTask task) {
@@ -39,8 +41,9 @@ final class TaskPhase {
     }
 
     /** Returns the problems of a run that needs no slice; empty if it needs slices. */
-    Optional<List<Problem>> withoutSlices(List<Problem> warnings) {
+    Optional<List<Problem>> withoutSlices(RunContext context, List<Problem> warnings) {
         try {
+            parts = task == null ? null : task.parts(context.home(), context.services().replica());
             return task == null || task.prepare(warnings)
                     ? Optional.empty()
                     : Optional.of(List.of());
@@ -62,19 +65,22 @@ final class TaskPhase {
     void respond(RunProcesses processes, boolean cancelled) throws InterruptedException {
         RunningSlice slice =
                 task == null || cancelled ? null : processes.sliceOf(task.node()).orElse(null);
-        if (task == null || slice == null) {
+        PartLog log = parts;
+        if (task == null || slice == null || log == null) {
             return;
         }
+        log.check();
         Optional<TaskStep> step = slice.step();
         if (step.isPresent()) {
-            task.record(step.get());
+            record(task, step.get());
         }
         if (task.waits()) {
             throw AgentError.CANCELLED.exception("the task waits", "no action is required");
         }
         if (step.isPresent() || !called) {
+            slice.reportTo(log::add);
+            slice.tell(called ? task.call() : task.call(log));
             called = true;
-            slice.tell(task.call());
         }
     }
 
@@ -98,6 +104,7 @@ final class TaskPhase {
         if (task == null) {
             return Optional.of(Cancellations.told(report, barn));
         }
+        Optional.ofNullable(parts).ifPresent(PartLog::close);
         RunReport last = report;
         try {
             // A beginning without a response has had no effect.
@@ -109,7 +116,7 @@ final class TaskPhase {
                                     it.phase() != Phase.BEGUN
                                             && it.phase() != Phase.BEGUN_REPEATABLE);
             if (step.isPresent()) {
-                task.record(step.get());
+                record(task, step.get());
             }
             if (task.waits()) {
                 task.requeue();
@@ -120,5 +127,13 @@ final class TaskPhase {
             last = Reports.with(report, RunStatus.FAILED, e.problems());
         }
         return Optional.of(task.told(Cancellations.told(last, barn)));
+    }
+
+    private void record(RunTask running, TaskStep step) throws InterruptedException {
+        if (parts != null && step.phase() == Phase.DONE) {
+            parts.check();
+            running.announce(parts);
+        }
+        running.record(step);
     }
 }

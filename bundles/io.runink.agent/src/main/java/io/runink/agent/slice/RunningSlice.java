@@ -11,6 +11,7 @@ import io.runink.api.run.RunProgress.StepProgress;
 import io.runink.api.run.RunReport;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SliceMessage;
+import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.spi.isolation.ReleaseCheck;
 import io.runink.spi.isolation.SliceExit;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class RunningSlice implements AutoCloseable {
     private volatile SliceMessage.@Nullable Prepared prepared;
     private volatile SliceMessage.@Nullable Failed failed;
     private volatile boolean worked;
+    private volatile @Nullable Consumer<TaskPart> parts;
     private final Map<String, SliceMessage.Recognized> recognized = new ConcurrentHashMap<>();
     private final CompletableFuture<Map<String, RunReport.Changes>> changes =
             new CompletableFuture<>();
@@ -153,6 +156,16 @@ public final class RunningSlice implements AutoCloseable {
                     plan.nodes().contains(it.source())
                             && recognized.putIfAbsent(it.source(), it) == null;
             case SliceMessage.TaskStep step -> steps.offer(step);
+            case SliceMessage.PartChanged it -> {
+                Optional.ofNullable(parts).ifPresent(log -> log.accept(it.part()));
+                yield parts != null;
+            }
+            case SliceMessage.Artifact it -> {
+                if (parts != null) {
+                    output.artifact(plan.nodes().getFirst(), it.name(), it.lines());
+                }
+                yield parts != null;
+            }
             case SliceMessage.Committed done -> changes.complete(done.changes());
             case SliceMessage.Released it -> released(it);
             case SliceMessage.WarmUp _,
@@ -256,6 +269,11 @@ public final class RunningSlice implements AutoCloseable {
         Map<String, RunReport.Changes> own = new TreeMap<>(changes.getNow(Map.of()));
         own.keySet().retainAll(plan.nodes());
         return own;
+    }
+
+    /** Permits the slice to report parts and artifacts, which only that of a task may do. */
+    public void reportTo(Consumer<TaskPart> log) {
+        parts = log;
     }
 
     /** Removes and returns the step that the slice's task has reported. */

@@ -2,6 +2,7 @@ package io.runink.agent.task;
 
 import io.runink.agent.commit.RetryingBarn;
 import io.runink.agent.commit.SinkFinisher;
+import io.runink.agent.depot.RunReplica;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.output.StagedFiles;
 import io.runink.agent.report.Reports;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +56,8 @@ public final class RunTask {
     private final Barn barn;
     private final InstantSource clock;
     private final boolean resumed;
+    private final RunRecord run;
+    private final List<Problem> untriggered = new ArrayList<>();
 
     /** Whether another DAG left the state, so that its stored result may not fit this one. */
     private final boolean foreign;
@@ -76,6 +80,7 @@ public final class RunTask {
         this.assignment = assignment;
         this.barn = barn;
         this.clock = clock;
+        this.run = run;
         Optional<TaskState> known = image.task(run.run());
         this.foreign =
                 known.map(it -> image.runs().get(it.run()))
@@ -108,6 +113,50 @@ public final class RunTask {
     /** Returns the name of the task's node. */
     public String node() {
         return node.node();
+    }
+
+    /** Returns the log of the task's parts, with those of earlier attempts. Call it first. */
+    public PartLog parts(Path home, RunReplica replica) {
+        PartLog log =
+                new PartLog(
+                        home,
+                        run.run(),
+                        dag.authority(node()).hosts(),
+                        it -> replica.publishEarly(it, assignment));
+        if (!node.builtIn() && (resumed || !state.run().equals(run.run()))) {
+            replica.sync();
+            boolean finished = state.phase() == Phase.DONE || state.phase() == Phase.CONFIRMED;
+            log.inherit(
+                    finished
+                            ? log.stored(state.run())
+                            : rules().inherited(state.run(), log::stored));
+        }
+        return log;
+    }
+
+    private PartRules rules() {
+        return new PartRules(new RetryingBarn(barn).image(), run);
+    }
+
+    /** Lets the end of the run trigger the deployments that await the datasets of the parts. */
+    public void announce(PartLog parts) {
+        List<String> built = parts.built();
+        if (built.isEmpty()) {
+            return;
+        }
+        PartRules rules = rules();
+        List<String> writes = new ArrayList<>(node.values(TaskNode.WRITES));
+        for (String uri : rules.awaited(built)) {
+            if (rules.closesCycle(uri)) {
+                untriggered.add(
+                        TaskError.NOT_TRIGGERED.problem(
+                                "'" + uri + "' triggers nothing, because it would start a cycle",
+                                "run one deployment of the cycle on a schedule instead"));
+            } else {
+                writes.add(uri);
+            }
+        }
+        state = state.writing(writes);
     }
 
     /** Returns whether the run has started before, and was returned to the queue. */
@@ -207,6 +256,12 @@ public final class RunTask {
                 state.phase() == Phase.DONE ? state.rows() : null);
     }
 
+    /** Returns the first message, which also has the parts of earlier attempts. */
+    public TaskCall call(PartLog parts) {
+        TaskCall call = call();
+        return new TaskCall(call.key(), call.memo(), call.stored(), parts.progress());
+    }
+
     /** Records a step that the slice has reported. A wait is recorded by {@link #requeue}. */
     public void record(TaskStep step) throws InterruptedException {
         if (!REPORTED.contains(step.phase())
@@ -257,7 +312,8 @@ public final class RunTask {
 
     /** Returns the final report as the Barn will store it, with a warning if no retry follows. */
     public RunReport told(RunReport report) {
-        RunReport told = state.applyTo(report);
+        RunReport told =
+                state.applyTo(untriggered.isEmpty() ? report : Reports.warned(report, untriggered));
         return dag.policy().retries() > 0 && told.transientFailure() && state.unsafe()
                 ? Reports.warned(told, List.of(state.notRetried()))
                 : told;

@@ -1,13 +1,18 @@
 package io.runink.slice.task;
 
+import io.runink.api.slice.SliceMessage;
 import io.runink.api.slice.SliceMessage.TaskCall;
 import io.runink.api.slice.SliceMessage.TaskStep;
+import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.slice.host.ControlLink;
 import io.runink.slice.host.StepOutput;
 import io.runink.spi.task.Task;
+import io.runink.spi.task.TaskReporter;
 import io.runink.spi.task.TaskResult;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -82,5 +87,27 @@ public final class TaskChannel {
             running = null;
             reported.countDown();
         }
+    }
+
+    TaskReporter reporter(TaskCall call) {
+        return new TaskReporter() {
+            @Override
+            public Map<String, TaskPart.Progress> earlier() {
+                return call.earlier();
+            }
+
+            @Override
+            public void part(TaskPart part) throws IOException {
+                link.send(Json.bytes(new SliceMessage.PartChanged(part)));
+            }
+
+            @Override
+            public void artifact(String name, String lines) throws IOException {
+                link.send(
+                        Json.bytes(
+                                new SliceMessage.Artifact(
+                                        name, lines.getBytes(StandardCharsets.UTF_8))));
+            }
+        };
     }
 }

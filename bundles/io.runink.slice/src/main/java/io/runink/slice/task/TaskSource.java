@@ -89,7 +89,8 @@ public record TaskSource(
                                 call.key(),
                                 call.memo(),
                                 context,
-                                line -> channel.print(node.node(), line)))) {
+                                line -> channel.print(node.node(), line),
+                                channel.reporter(call)))) {
             Safety safety = task.safety();
             boolean repeatable = safety == Safety.REPEATABLE || node.idempotent();
             if (safety != Safety.NO_EFFECT) {

@@ -1,0 +1,163 @@
+package io.runink.agent.task;
+
+import io.runink.api.barn.BarnImage;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
+import io.runink.api.task.TaskPart;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides what a retry may reuse, and what the parts of a task trigger. Has no effects. */
+record PartRules(BarnImage image, RunRecord run) {
+
+    static Stream<String> datasets(TaskPart part) {
+        return Stream.concat(
+                part.inputs().stream(), Stream.ofNullable(part.output()).map(TaskPart.Output::uri));
+    }
+
+    /**
+     * Returns the parts of an earlier attempt. Those whose datasets another run may have changed
+     * since count as skipped, because the states of datasets assume that this run has read the
+     * current data.
+     *
+     * @param stored returns the parts of a run
+     */
+    List<TaskPart> inherited(String attempt, Function<String, List<TaskPart>> stored) {
+        List<TaskPart> parts = stored.apply(attempt);
+        RunRecord earlier = image.runs().get(attempt);
+        if (parts.isEmpty() || earlier == null) {
+            return parts.stream().map(PartRules::outdated).toList();
+        }
+        Instant since =
+                Optional.ofNullable(earlier.span())
+                        .map(RunRecord.Span::from)
+                        .orElse(earlier.started());
+        Set<String> changed =
+                image.runs().values().stream()
+                        .filter(it -> it.status().ended() && until(it).isAfter(since))
+                        .filter(it -> !image.taskKey(it.run()).equals(image.taskKey(attempt)))
+                        .flatMap(it ->
+                                Stream.concat(
+                                        writes(it),
+                                        stored.apply(it.run()).stream()
+                                                .flatMap(part -> part.written().stream())
+                                                .map(TaskPart.Output::uri)))
+                        .collect(Collectors.toSet());
+        Set<String> stale =
+                parts.stream()
+                        .flatMap(PartRules::datasets)
+                        .distinct()
+                        .filter(uri ->
+                                changed.contains(uri)
+                                        || changed.stream()
+                                                .anyMatch(it -> DatasetOverlap.exists(it, uri)))
+                        .collect(Collectors.toSet());
+        return parts.stream()
+                .map(it -> datasets(it).anyMatch(stale::contains) ? outdated(it) : it)
+                .toList();
+    }
+
+    private static Instant until(RunRecord ended) {
+        return Optional.ofNullable(ended.span())
+                .map(RunRecord.Span::until)
+                .orElseGet(() ->
+                        ended.started()
+                                .plusMillis(
+                                        Optional.ofNullable(ended.report())
+                                                .map(RunReport::millis)
+                                                .orElse(0L)));
+    }
+
+    private static TaskPart outdated(TaskPart it) {
+        return new TaskPart(
+                it.id(),
+                it.name(),
+                it.kind(),
+                it.check(),
+                TaskPart.Status.SKIPPED,
+                0,
+                null,
+                it.inputs(),
+                it.output(),
+                "",
+                it.run());
+    }
+
+    private Stream<String> writes(RunRecord other) {
+        return Stream.concat(
+                Optional.ofNullable(other.report()).stream()
+                        .flatMap(it -> it.outputs().stream())
+                        .map(RunReport.Output::uri)
+                        .map(it ->
+                                it.startsWith("file:") ? "file://" + URI.create(it).getPath() : it),
+                image.task(other.run()).stream().flatMap(it -> it.writes().stream()));
+    }
+
+    /** Returns the datasets of triggers, as those spell them, that contain any of these outputs. */
+    List<String> awaited(List<String> outputs) {
+        return deployments()
+                .flatMap(it -> it.trigger().datasets().stream())
+                .distinct()
+                .filter(uri -> outputs.stream().anyMatch(it -> contains(uri, it)))
+                .toList();
+    }
+
+    private static boolean contains(String awaited, String output) {
+        return (place(output) + "/").startsWith(place(awaited) + "/");
+    }
+
+    /** Reports omit the format of a file. */
+    private static String place(String uri) {
+        return DatasetOverlap.identity(uri).replaceFirst("^[^/]*://", "");
+    }
+
+    /**
+     * Returns whether a dataset leads back to this run's deployment. The outputs of other
+     * deployments are known from their runs, so a new cycle can complete one round.
+     */
+    boolean closesCycle(String awaited) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(awaited));
+        while (!open.isEmpty()) {
+            String output = open.pop();
+            for (Deployment next : deployments().toList()) {
+                if (next.trigger().datasets().stream().anyMatch(it -> contains(it, output))
+                        && reached.add(next.key())) {
+                    image.runs().values().stream()
+                            .filter(it -> deployment(it).equals(next.key()))
+                            .filter(it ->
+                                    next.members().stream()
+                                            .anyMatch(member ->
+                                                    member.dagDigest().equals(it.dagDigest())))
+                            .flatMap(this::writes)
+                            .distinct()
+                            .forEach(open::add);
+                }
+            }
+        }
+        return reached.contains(deployment(run));
+    }
+
+    private Stream<Deployment> deployments() {
+        return image.automation().deployments().values().stream().map(Deployed::deployment);
+    }
+
+    private static String deployment(RunRecord run) {
+        return Deployment.key(
+                run.herd(),
+                Optional.ofNullable(run.origin()).map(RunOrigin::deployment).orElse(""));
+    }
+}

@@ -1,0 +1,33 @@
+package io.runink.servicekit.history;
+
+import io.runink.api.task.TaskPart;
+import io.runink.json.Json;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads the parts that the task of a run has reported. */
+public final class ReportedParts {
+    private ReportedParts() {}
+
+    /**
+     * Returns none if they have expired. In a cluster, the caller must first require the lineage.
+     */
+    public static List<TaskPart> of(ServiceContext context, String run) {
+        return in(FileKind.LINEAGE.in(context.kernel().home()), run);
+    }
+
+    /** Reads from a lineage directory. */
+    public static List<TaskPart> in(Path lineage, String run) {
+        PartFile file = PartFile.of(lineage, run);
+        try {
+            return file.read(Json::read);
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(file.path().toString(), e);
+        }
+    }
+}
