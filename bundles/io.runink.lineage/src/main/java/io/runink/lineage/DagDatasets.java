@@ -35,7 +35,8 @@ record DagDatasets(
     /** Returns the external dataset that a node reads or writes, or empty if rows are discarded. */
     Optional<DatasetName> outside(Node node, String written) {
         String uri = uris.getOrDefault(node.name(), written);
-        if (uri.equals(TaskNode.WAIT)) {
+        // A URI such as wait://wait only repeats the name of its task.
+        if (TaskNode.of(node).filter(it -> uri.equals(it.name() + "://" + it.name())).isPresent()) {
             return Optional.empty();
         }
         Path file = DatasetUri.file(uri).map(DatasetUri::path).orElse(null);
@@ -99,7 +100,7 @@ record DagDatasets(
         for (DatasetName dataset : declared(option)) {
             Map<String, Object> about = new TreeMap<>();
             about.put("datasetType", facets.datasetType(dataset));
-            about.put("tags", facets.declared());
+            about.put("tags", facets.unverified("declared"));
             if (option.equals(TaskNode.WRITES)) {
                 about.put("lineage", facets.lineage(declared(TaskNode.READS)));
             }

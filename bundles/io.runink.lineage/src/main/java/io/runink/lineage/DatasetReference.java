@@ -2,6 +2,7 @@ package io.runink.lineage;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.task.TaskPart;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.Trace.Place;
 import io.runink.service.lineage.TraceError;
@@ -44,7 +45,11 @@ record DatasetReference(ServiceContext context, String text) {
                                         "specify the dataset as in its scenario, or a suffix of"
                                                 + " that; for a column, append .COLUMN"));
         Set<String> columns = trace.columns(of);
-        if (!columns.contains(column)) {
+        // Nothing lists the columns of an external dataset that is read as a whole.
+        boolean unlisted =
+                columns.contains(TaskPart.Origin.ANY)
+                        && trace.writers(of).stream().allMatch(it -> it.columns().isEmpty());
+        if (!columns.contains(column) && !unlisted) {
             throw TraceError.NO_COLUMN.exception(
                     "no known pipeline writes column '%s' of '%s' or derives an output from it"
                             .formatted(column, text.substring(0, dot)),
@@ -77,7 +82,7 @@ record DatasetReference(ServiceContext context, String text) {
                                         || it.name().endsWith("/" + named)
                                         || it.name().endsWith("." + named))
                         .toList();
-        if (ending.size() > 1) {
+        if (ending.stream().map(Trace::qualified).distinct().count() > 1) {
             throw TraceError.SEVERAL.exception(
                     "'" + named + "' matches " + ending.size() + " datasets",
                     "specify one of "

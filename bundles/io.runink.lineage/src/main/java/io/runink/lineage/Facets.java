@@ -3,6 +3,7 @@ package io.runink.lineage;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.FieldPath;
+import io.runink.api.contract.Rule;
 import io.runink.api.lineage.DatasetName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,9 +104,9 @@ final class Facets {
         return facet;
     }
 
-    /** Returns the facet that marks a dataset as declared by a task, rather than observed. */
-    Map<String, Object> declared() {
-        Map<String, Object> facet = tags(new TreeMap<>(Map.of("declared", "true")));
+    /** Returns the facet that marks a dataset as "declared" or "reported" by a task. */
+    Map<String, Object> unverified(String tag) {
+        Map<String, Object> facet = tags(new TreeMap<>(Map.of(tag, "true")));
         facet.putAll(facet("1-0-0", "TagsDatasetFacet"));
         return facet;
     }
@@ -121,13 +122,13 @@ final class Facets {
      * Returns the results of a contract's rules as a dataset facet, for consumers that look only at
      * datasets.
      */
-    Map<String, Object> assertions(List<RuleOutcome> rules, Contract contract) {
+    Map<String, Object> assertions(List<RuleOutcome> rules, List<Rule> declared) {
         Map<String, Object> facet = facet("1-1-0", "DataQualityAssertionsDatasetFacet");
-        facet.put("assertions", rules.stream().map(it -> assertion(it, contract)).toList());
+        facet.put("assertions", rules.stream().map(it -> assertion(it, declared)).toList());
         return facet;
     }
 
-    private static Map<String, Object> assertion(RuleOutcome outcome, Contract contract) {
+    private static Map<String, Object> assertion(RuleOutcome outcome, List<Rule> declared) {
         Map<String, Object> test = test(outcome);
         Map<String, Object> assertion = new TreeMap<>();
         assertion.put("name", outcome.rule());
@@ -136,7 +137,7 @@ final class Facets {
         for (String key : List.of("severity", "expected", "actual")) {
             assertion.put(key, String.valueOf(test.get(key)));
         }
-        contract.rules().stream()
+        declared.stream()
                 .filter(it -> it.id().equals(outcome.rule()))
                 .findFirst()
                 .ifPresent(rule -> {
@@ -227,7 +228,7 @@ final class Facets {
     }
 
     /** Returns the facet with the row count, and with the size unless it is negative (unknown). */
-    Map<String, Object> outputRows(long rows, long bytes) {
+    private Map<String, Object> outputRows(long rows, long bytes) {
         Map<String, Object> facet = facet("1-0-2", "OutputStatisticsOutputDatasetFacet");
         facet.put("rowCount", rows);
         if (bytes >= 0) {
@@ -273,5 +274,15 @@ final class Facets {
         }
         column.put("transformationDescription", inputs.isEmpty() ? "" : inputs.getFirst().how());
         return column;
+    }
+
+    /** Returns the output facets of a dataset. */
+    Map<String, Object> wrote(long rows, long bytes) {
+        return Map.of("outputStatistics", outputRows(rows, bytes));
+    }
+
+    /** Returns a dataset to which facets can be added. */
+    static Map<String, Object> named(DatasetName dataset) {
+        return new TreeMap<>(Map.of("namespace", dataset.namespace(), "name", dataset.name()));
     }
 }

@@ -1,12 +1,16 @@
 package io.runink.lineage;
 
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.PipelineEvents;
 import io.runink.api.lineage.RunEvents;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.api.run.RunReport;
+import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.lineage.file.EventFiles;
+import io.runink.servicekit.history.ReportedParts;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -14,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the lineage of runs and pipelines. It is idempotent: a run has one start and one end event
@@ -26,6 +32,9 @@ final class LineageWriter implements RunEvents, PipelineEvents {
 
     private static final Pattern TIME = Pattern.compile("\"eventTime\":\"[^\"]*\"");
 
+    private static final Logger LOG = LoggerFactory.getLogger(LineageWriter.class);
+
+    private final Path folder;
     private final EventFiles files;
     private final String version;
     private final Function<String, Optional<StepDescriptor>> steps;
@@ -42,6 +51,7 @@ final class LineageWriter implements RunEvents, PipelineEvents {
             String version,
             Function<String, Optional<StepDescriptor>> steps,
             InstantSource clock) {
+        this.folder = folder;
         this.files = new EventFiles(folder);
         this.version = version;
         this.steps = steps;
@@ -85,7 +95,19 @@ final class LineageWriter implements RunEvents, PipelineEvents {
         } else if (isEndOfRun(last, report.run())) {
             return;
         }
-        files.append(report.run(), events(report.run(), report.herd(), dag, uris).ended(report));
+        files.append(
+                report.run(),
+                events(report.run(), report.herd(), dag, uris)
+                        .ended(report, parts(dag, report.run())));
+    }
+
+    private List<TaskPart> parts(Dag dag, String run) {
+        try {
+            return TaskNode.of(dag).isEmpty() ? List.of() : ReportedParts.in(folder, run);
+        } catch (RuninkException e) {
+            LOG.error("the lineage of run '{}' lacks its parts: {}", run, e.getMessage());
+            return List.of();
+        }
     }
 
     private static boolean isEndOfRun(String line, String run) {

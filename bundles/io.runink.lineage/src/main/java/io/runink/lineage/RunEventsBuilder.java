@@ -13,6 +13,7 @@ import io.runink.api.run.Bindings;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunReport.StepFigures;
 import io.runink.api.run.RunStatus;
+import io.runink.api.task.TaskPart;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ final class RunEventsBuilder {
     /** Returns the start events: the run's, then one for each node. */
     List<Map<String, Object>> started() {
         List<Map<String, Object>> events = new ArrayList<>();
-        events.add(runEvent("START", null));
+        events.add(runEvent("START", null, List.of()));
         dag.nodes().forEach(node -> events.add(nodeEvent("START", node, null)));
         return events;
     }
@@ -98,15 +99,15 @@ final class RunEventsBuilder {
 
     /** Returns the event for a held run, whose work is done but whose outputs are not visible. */
     List<Map<String, Object>> held(RunReport report) {
-        return List.of(runEvent("RUNNING", report));
+        return List.of(runEvent("RUNNING", report, List.of()));
     }
 
     /** Returns the terminal events: one for each node, then the run's. */
-    List<Map<String, Object>> ended(RunReport report) {
+    List<Map<String, Object>> ended(RunReport report, List<TaskPart> parts) {
         String type = type(report.status());
         List<Map<String, Object>> events = new ArrayList<>();
         dag.nodes().forEach(node -> events.add(nodeEvent(type, node, report)));
-        events.add(runEvent(type, report));
+        events.add(runEvent(type, report, parts));
         return events;
     }
 
@@ -126,9 +127,14 @@ final class RunEventsBuilder {
         };
     }
 
-    private Map<String, Object> runEvent(String type, @Nullable RunReport report) {
+    private Map<String, Object> runEvent(
+            String type, @Nullable RunReport report, List<TaskPart> parts) {
+        PartLineage reported = new PartLineage(facets, parts);
         Map<String, Object> runFacets = runFacets(type, report);
-        List<RuleOutcome> rules = report == null ? List.of() : RuleOutcome.of(dag, report);
+        List<RuleOutcome> rules = new ArrayList<>(reported.outcomes());
+        if (report != null) {
+            rules.addAll(RuleOutcome.of(dag, report));
+        }
         if (!rules.isEmpty()) {
             runFacets.put("test", facets.tests(rules));
         }
@@ -136,8 +142,8 @@ final class RunEventsBuilder {
                 type,
                 Map.of("runId", id(run), "facets", runFacets),
                 job(dag.scenario(), "DAG"),
-                inputs(report),
-                outputs(published(type, report)));
+                reported.withInputs(inputs(report)),
+                reported.withOutputs(outputs(published(type, report))));
     }
 
     private List<Object> inputs(@Nullable RunReport report) {
@@ -264,7 +270,7 @@ final class RunEventsBuilder {
             Node.Source source, @Nullable RunReport report, boolean whole) {
         return datasets.outside(source, source.uri())
                 .map(dataset -> {
-                    Map<String, Object> input = named(dataset);
+                    Map<String, Object> input = Facets.named(dataset);
                     Map<String, Object> about = described(dag.contract(source.contract()));
                     about.put("datasetType", facets.datasetType(dataset));
                     input.put("facets", about);
@@ -279,7 +285,7 @@ final class RunEventsBuilder {
                     if (!rules.isEmpty()) {
                         found.put(
                                 "dataQualityAssertions",
-                                facets.assertions(rules, dag.contract(source.contract())));
+                                facets.assertions(rules, dag.contract(source.contract()).rules()));
                     }
                     if (!found.isEmpty()) {
                         input.put("inputFacets", found);
@@ -315,7 +321,7 @@ final class RunEventsBuilder {
 
     private Map<String, Object> sinkOutput(
             Node.Sink sink, DatasetName dataset, @Nullable RunReport report, boolean whole) {
-        Map<String, Object> output = named(dataset);
+        Map<String, Object> output = Facets.named(dataset);
         Map<String, Object> about = about(sink, dataset, report, whole);
         about.putAll(described(dag.contract(sink.contract())));
         about.put(
@@ -326,18 +332,19 @@ final class RunEventsBuilder {
             report.outputs().stream()
                     .filter(it -> it.name().equals(sink.name()))
                     .findFirst()
-                    .ifPresent(it -> output.put("outputFacets", wrote(it.rows(), it.bytes())));
+                    .ifPresent(
+                            it -> output.put("outputFacets", facets.wrote(it.rows(), it.bytes())));
         }
         return output;
     }
 
     private Map<String, Object> dlqOutput(
             Node.Dlq node, DatasetName dataset, @Nullable RunReport report, boolean whole) {
-        Map<String, Object> output = named(dataset);
+        Map<String, Object> output = Facets.named(dataset);
         output.put("facets", about(node, dataset, report, whole));
         RunReport.DlqFigures dlq = report == null ? null : report.dlq();
         if (dlq != null) {
-            output.put("outputFacets", wrote(dlq.rows(), -1));
+            output.put("outputFacets", facets.wrote(dlq.rows(), -1));
         }
         return output;
     }
@@ -355,12 +362,8 @@ final class RunEventsBuilder {
         return about;
     }
 
-    private Map<String, Object> wrote(long rows, long bytes) {
-        return Map.of("outputStatistics", facets.outputRows(rows, bytes));
-    }
-
     private Map<String, Object> edgeInput(Edge edge) {
-        Map<String, Object> input = named(datasets.flow(edge));
+        Map<String, Object> input = Facets.named(datasets.flow(edge));
         if (edge.kind() != Edge.Kind.REJECTIONS) {
             input.put("facets", Map.of("schema", facets.schema(dag.contract(edge.contract()))));
         }
@@ -368,7 +371,7 @@ final class RunEventsBuilder {
     }
 
     private Map<String, Object> edgeOutput(Node node, Edge edge, @Nullable RunReport report) {
-        Map<String, Object> output = named(datasets.flow(edge));
+        Map<String, Object> output = Facets.named(datasets.flow(edge));
         boolean rows = edge.kind() != Edge.Kind.REJECTIONS;
         if (rows) {
             Map<String, Object> about = new TreeMap<>();
@@ -378,15 +381,10 @@ final class RunEventsBuilder {
         }
         figures(node.name(), report)
                 .ifPresent(it ->
-                        output.put("outputFacets", wrote(rows ? it.rowsOut() : it.rejected(), -1)));
+                        output.put(
+                                "outputFacets",
+                                facets.wrote(rows ? it.rowsOut() : it.rejected(), -1)));
         return output;
-    }
-
-    private static Map<String, Object> named(DatasetName dataset) {
-        Map<String, Object> tree = new TreeMap<>();
-        tree.put("namespace", dataset.namespace());
-        tree.put("name", dataset.name());
-        return tree;
     }
 
     private static Optional<StepFigures> figures(String node, @Nullable RunReport report) {

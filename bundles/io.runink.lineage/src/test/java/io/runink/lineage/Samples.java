@@ -12,6 +12,7 @@ import io.runink.api.contract.StepFunction.Cardinality;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.Location;
@@ -19,6 +20,12 @@ import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunReport.StepFigures;
 import io.runink.api.run.RunStatus;
+import io.runink.api.task.TaskPart;
+import io.runink.json.Json;
+import io.runink.support.home.PartFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +41,8 @@ final class Samples {
                     "in", "csv:///w/raw.csv",
                     "out", "json:///w/out/readings.json",
                     "dlq", "json:///w/out/bad.json");
+
+    static final String SCHEMA = "postgres://localhost:5432/dw/public.";
 
     private Samples() {}
 
@@ -166,5 +175,73 @@ final class Samples {
         }
         return new Contract(
                 name, name, "1.0.0", "keepers", name, List.of(fields), rules, null, null, null);
+    }
+
+    /** A scenario whose task reports parts. */
+    static Dag task() {
+        Node source =
+                new Node.Source(
+                        "in",
+                        "dbt://dbt",
+                        "Row",
+                        true,
+                        new TreeMap<>(Map.of(TaskNode.NAME, List.of("dbt"))));
+        return new Dag(
+                Dag.FORMAT,
+                "Model",
+                "farm",
+                new TreeMap<>(),
+                List.of(contract("Row", "a")),
+                List.of(source),
+                List.of(),
+                List.of(),
+                new TreeMap<>());
+    }
+
+    /** Stores a chain of models from the table "raw", and a failed test of the second one. */
+    static void storeParts(Path lineage, String run) throws IOException {
+        Stream<TaskPart> parts =
+                Stream.of(
+                        model("staged", "raw", "label", TaskPart.Status.SUCCEEDED),
+                        model("mart", "staged", "*", TaskPart.Status.SUCCEEDED),
+                        model("broken", "staged", "constant", TaskPart.Status.FAILED),
+                        model("skipped", "mart", "parent", TaskPart.Status.SKIPPED),
+                        new TaskPart(
+                                "t",
+                                "unique_mart",
+                                "test",
+                                true,
+                                TaskPart.Status.FAILED,
+                                1,
+                                3L,
+                                List.of(SCHEMA + "mart"),
+                                null,
+                                "",
+                                run));
+        Files.write(
+                PartFile.of(Files.createDirectories(lineage), run).path(),
+                parts.map(Json::text).toList());
+    }
+
+    private static TaskPart model(
+            String name, String input, String column, TaskPart.Status status) {
+        Map<String, List<TaskPart.Origin>> columns =
+                Map.of(
+                        "parent",
+                        List.of(new TaskPart.Origin(0, column, false)),
+                        "constant",
+                        List.of());
+        return new TaskPart(
+                name,
+                name,
+                "model",
+                false,
+                status,
+                1,
+                7L,
+                List.of(SCHEMA + input),
+                new TaskPart.Output(SCHEMA + name, true, new TreeMap<>(columns)),
+                "",
+                "");
     }
 }

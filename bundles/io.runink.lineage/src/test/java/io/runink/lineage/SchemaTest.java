@@ -106,6 +106,14 @@ final class SchemaTest {
     }
 
     @Test
+    void theEventWithPartsIsValid(@TempDir Path home) throws IOException {
+        JsonNode event = PartLineageTest.end(home, RunStatus.FAILED);
+
+        assertValid(event.get("schemaURL").asText(), event);
+        assertThat(validFacets(event)).isGreaterThan(20);
+    }
+
+    @Test
     void theEventOfAPipelineIsValidToo(@TempDir Path home) throws IOException {
         new LineageWriter(home, "0.1.0", step -> Optional.empty(), InstantSource.system())
                 .recorded("farm", Samples.dag(), Samples.URIS);

@@ -4,6 +4,7 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DataFlow.Origin;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.task.TaskPart;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ public final class Trace {
 
     /** The maximum number of links; a larger graph would be unreadable. */
     private static final int LINKS_MAX = 2000;
+
+    private static final String DEFAULT_SCHEMA = ".public";
 
     private static final String WILDCARDS = "*?[{";
 
@@ -92,11 +95,27 @@ public final class Trace {
             return true;
         }
         if (!written.local() || !read.local()) {
-            return false;
+            // The lengths exclude most pairs cheaply.
+            return Math.abs(written.name().length() - read.name().length())
+                            == DEFAULT_SCHEMA.length()
+                    && qualified(written).equals(qualified(read));
         }
         return read.name().startsWith(written.name() + "/")
                 || (written.name().startsWith(literalPrefix(read.name()))
                         && DatasetFiles.means(Path.of(read.name()), Path.of(written.name())));
+    }
+
+    /** Adds the schema that the name of a PostgreSQL table may omit. */
+    public static DatasetName qualified(DatasetName dataset) {
+        String name = dataset.name();
+        int dot = name.indexOf('.');
+        return dataset.namespace().startsWith("postgres:")
+                        && dot > 0
+                        && dot == name.lastIndexOf('.')
+                ? new DatasetName(
+                        dataset.namespace(),
+                        name.substring(0, dot) + DEFAULT_SCHEMA + name.substring(dot))
+                : dataset;
     }
 
     /** Avoids a regular expression, because it runs for each pair of datasets. */
@@ -190,7 +209,7 @@ public final class Trace {
                     }
                     continue;
                 }
-                for (Origin it : flow.columns().getOrDefault(place.column(), List.of())) {
+                for (Origin it : origins(flow, place.column())) {
                     Place far = new Place(flow.from().get(it.from()), it.column());
                     links.add(
                             group.link(
@@ -204,6 +223,18 @@ public final class Trace {
             }
         }
         return links;
+    }
+
+    private static List<Origin> origins(DataFlow flow, String column) {
+        return column.equals(TaskPart.Origin.ANY)
+                ? flow.columns().values().stream().flatMap(List::stream).distinct().toList()
+                : flow.columns().getOrDefault(column, List.of());
+    }
+
+    private static boolean overlap(String column, @Nullable String other) {
+        return column.equals(other)
+                || column.equals(TaskPart.Origin.ANY)
+                || TaskPart.Origin.ANY.equals(other);
     }
 
     private List<Link> downstream(Place place, int depth) {
@@ -231,7 +262,7 @@ public final class Trace {
                 .forEach((column, origins) ->
                         origins.stream()
                                 .filter(it -> it.from() == from)
-                                .filter(it -> it.column().equals(place.column()))
+                                .filter(it -> overlap(it.column(), place.column()))
                                 .forEach(it ->
                                         links.add(
                                                 group.link(

@@ -2,6 +2,7 @@ package io.runink.lineage.delivery;
 
 import io.runink.json.Json;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class EventParts {
         List<byte[]> parts = new ArrayList<>();
         Set<Map<?, ?>> from = new LinkedHashSet<>();
         List<Map<?, ?>> to = new ArrayList<>();
+        Set<Map<?, ?>> sent = new HashSet<>();
         int bytes = 0;
         for (Map<?, ?> output : outputs) {
             for (List<Map<?, ?>> some : chunks(madeOf(output, inputs))) {
@@ -50,11 +52,20 @@ public final class EventParts {
                     bytes = 0;
                 }
                 from.addAll(some);
+                sent.addAll(some);
                 to.add(part);
                 bytes += more;
             }
         }
         parts.add(part(tree, from, to));
+        Set<Map<?, ?>> checked = new LinkedHashSet<>(inputs);
+        // An input from which nothing derives can still have the results of checks.
+        checked.removeIf(it ->
+                sent.contains(it) || !map(it, "inputFacets").containsKey("dataQualityAssertions"));
+        if (!checked.isEmpty()) {
+            chunks(List.copyOf(checked))
+                    .forEach(it -> parts.add(part(tree, new LinkedHashSet<>(it), List.of())));
+        }
         return parts;
     }
 

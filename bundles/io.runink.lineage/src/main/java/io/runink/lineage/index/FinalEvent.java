@@ -27,12 +27,22 @@ record FinalEvent(
 
     record Job(String namespace, String name) {}
 
-    record Output(String namespace, String name, @Nullable Facets facets) {}
+    record Output(String namespace, String name, @Nullable Facets facets) {
+        boolean reported() {
+            Tags tags = facets == null ? null : facets.tags();
+            return tags != null && tags.tags().contains(new Tag("reported"));
+        }
+    }
+
+    record Tags(List<Tag> tags) {}
+
+    record Tag(String key) {}
 
     record Facets(
             @Nullable ColumnLineage columnLineage,
             @Nullable Lineage lineage,
-            @Nullable Change lifecycleStateChange) {}
+            @Nullable Change lifecycleStateChange,
+            @Nullable Tags tags) {}
 
     record ColumnLineage(SortedMap<String, Column> fields) {}
 
@@ -56,9 +66,15 @@ record FinalEvent(
         return eventType != null && List.of("COMPLETE", "FAIL", "ABORT").contains(eventType);
     }
 
-    /** Returns the outputs that were published. */
-    List<Made> made() {
-        return "COMPLETE".equals(eventType) ? all() : List.of();
+    boolean completed() {
+        return "COMPLETE".equals(eventType);
+    }
+
+    /** Returns the outputs that have changed. The parts of a task write outside the commit. */
+    List<Made> published() {
+        return completed()
+                ? all()
+                : outputs.stream().filter(Output::reported).map(this::made).toList();
     }
 
     /** Returns the outputs with their lineage, whether or not they were published. */

@@ -32,13 +32,13 @@ final class IndexedRuns {
     record Work(
             String herd, String pipeline, List<DatasetName> datasets, LineageTemplate template) {
         static Work of(FinalEvent end) {
-            List<FinalEvent.Made> made = end.made();
+            List<FinalEvent.Made> made = end.published();
             List<DatasetName> datasets = LineageTemplate.datasets(made);
             return new Work(
                     end.job().namespace(),
                     end.job().name(),
                     datasets,
-                    LineageTemplate.of(made, datasets));
+                    LineageTemplate.of(made, datasets, end.completed()));
         }
     }
 

@@ -43,6 +43,9 @@ public final class RunIndex implements AutoCloseable {
     private static final List<String> FORMER =
             List.of("runs.jsonl", "pipelines.json", "run-groups.json");
 
+    /** The start of the parent facet, as opposed to that of a column with this name. */
+    private static final String PARENT = "\"parent\":{\"_producer\"";
+
     private final EventFiles files;
     private final IndexFile file;
     private IndexedRuns all = new IndexedRuns();
@@ -165,10 +168,10 @@ public final class RunIndex implements AutoCloseable {
         });
     }
 
-    /** A run that published nothing may have restarted on another node after its end event. */
+    /** A run that did not complete may have restarted on another node after its end event. */
     private boolean mayHaveNews(String run, IndexedRuns.@Nullable Run known) {
         return known == null
-                || (known.work().datasets().isEmpty()
+                || ((known.work().datasets().isEmpty() || known.work().template().partial() != null)
                         && files.file(run).toFile().lastModified()
                                 > known.at().plus(WRITING).toEpochMilli());
     }
@@ -192,7 +195,7 @@ public final class RunIndex implements AutoCloseable {
         try {
             // Steps have terminal events too. The run's own event is last and has no parent.
             return Optional.of(files.lastLine(run))
-                    .filter(it -> !it.isEmpty() && !it.contains("\"parent\":{"))
+                    .filter(it -> !it.isEmpty() && !it.contains(PARENT))
                     .map(FinalEvent::read)
                     .filter(FinalEvent::ended)
                     .map(it ->
