@@ -113,4 +113,9 @@ public record TaskPart(
     public Optional<Output> written() {
         return Optional.ofNullable(output).filter(_ -> status != Status.SKIPPED);
     }
+
+    /** Returns a copy with another status, and without figures. */
+    public TaskPart with(Status next) {
+        return new TaskPart(id, name, kind, check, next, 0, null, inputs, output, state, run);
+    }
 }

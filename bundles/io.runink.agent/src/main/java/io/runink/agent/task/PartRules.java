@@ -81,19 +81,8 @@ record PartRules(BarnImage image, RunRecord run) {
                                                 .orElse(0L)));
     }
 
-    private static TaskPart outdated(TaskPart it) {
-        return new TaskPart(
-                it.id(),
-                it.name(),
-                it.kind(),
-                it.check(),
-                TaskPart.Status.SKIPPED,
-                0,
-                null,
-                it.inputs(),
-                it.output(),
-                "",
-                it.run());
+    private static TaskPart outdated(TaskPart part) {
+        return part.with(TaskPart.Status.SKIPPED);
     }
 
     private Stream<String> writes(RunRecord other) {

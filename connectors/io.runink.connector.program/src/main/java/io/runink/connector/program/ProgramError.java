@@ -19,7 +19,15 @@ enum ProgramError implements ErrorCode {
     /** Some of the program's rows were not read; a warning. */
     UNREAD("RNK-PROGRAM-006", ErrorType.USER),
     /** A task succeeded, but its result cannot be read. */
-    RESULT("RNK-PROGRAM-007", ErrorType.USER);
+    RESULT("RNK-PROGRAM-007", ErrorType.USER),
+    /** The runtime lacks dbt or its adapter, or has an unsupported version. */
+    DBT_RUNTIME("RNK-PROGRAM-008", ErrorType.USER),
+    /** dbt cannot run the project. */
+    DBT_PROJECT("RNK-PROGRAM-009", ErrorType.USER),
+    /** A model, test or hook has failed. */
+    DBT_FAILED("RNK-PROGRAM-010", ErrorType.EXTERNAL),
+    /** A test or freshness check has warned. */
+    DBT_WARNED("RNK-PROGRAM-011", ErrorType.USER);
 
     private final String code;
     private final ErrorType type;

@@ -88,14 +88,23 @@ final class ProgramShell implements AutoCloseable {
         send();
     }
 
+    /** Sends SIGINT to a process in the sandbox. Any thread may call this. */
+    void interrupt(long pid) {
+        write("kill -INT " + pid + " 2>/dev/null\n");
+    }
+
     private void send() {
+        write(script.toString());
+        script.setLength(0);
+    }
+
+    private synchronized void write(String text) {
         try {
-            commands.write(script.toString().getBytes(StandardCharsets.UTF_8));
+            commands.write(text.getBytes(StandardCharsets.UTF_8));
             commands.flush();
         } catch (IOException e) {
             // The shell has exited, which the next read reports.
         }
-        script.setLength(0);
     }
 
     /**

@@ -35,8 +35,12 @@ final class SecretValues {
 
     /** Returns the name of a secret that occurs in a JSON document. */
     Optional<String> foundIn(String json) {
+        return foundIn(json, 1);
+    }
+
+    private Optional<String> foundIn(String json, int lengthMin) {
         return values.entrySet().stream()
-                .filter(it -> !it.getValue().isBlank())
+                .filter(it -> it.getValue().strip().length() >= lengthMin)
                 .filter(it -> {
                     String value = it.getValue().strip();
                     String escaped = value.length() < PART_MIN ? Json.text(value) : escaped(value);
@@ -57,5 +61,10 @@ final class SecretValues {
         return text.chars()
                 .mapToObj(it -> it < 0x80 ? Character.toString(it) : "\\u%04x".formatted(it))
                 .collect(Collectors.joining());
+    }
+
+    /** Ignores short secrets, which can equal an ordinary name such as {@code test}. */
+    Optional<String> longFoundIn(String json) {
+        return foundIn(json, PART_MIN);
     }
 }

@@ -1,0 +1,118 @@
+package io.runink.connector.program;
+
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.Program;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.parameter.BoundValue;
+import io.runink.json.Json;
+import io.runink.spi.task.TaskContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Converts the options of a task into the input of {@code runink_dbt.py}. */
+record DbtRequest(TaskContext context) {
+
+    /** dbt renders variables and profiles as Jinja templates, which can execute SQL. */
+    private static final Pattern JINJA = Pattern.compile("\\{[{%#]|\\{$");
+
+    private static final Pattern NAME = Pattern.compile("(?U)[\\w$-]*");
+    private static final Pattern LITERAL = Pattern.compile("true|false|-?(0|[1-9]\\d*)(\\.\\d+)?");
+
+    String json() {
+        return Json.text(
+                Map.of(
+                        "project",
+                        option("project", "."),
+                        "profiles",
+                        option("profiles", ""),
+                        "schema",
+                        name("schema", "public"),
+                        "target",
+                        name("target", ""),
+                        "server",
+                        server(),
+                        "arguments",
+                        arguments(),
+                        "earlier",
+                        context.reporter().earlier()));
+    }
+
+    private List<String> arguments() {
+        String command = option("command", "build");
+        List<String> all =
+                new ArrayList<>(
+                        command.equals("freshness")
+                                ? List.of("source", command)
+                                : List.of(command));
+        for (String key : List.of("select", "exclude", "threads")) {
+            values(key).forEach(it -> all.add("--" + key + "=" + filled(it)));
+        }
+        if (option("full-refresh", "").equals("true")) {
+            all.add("--full-refresh");
+        }
+        all.add(
+                Program.pairs(values("vars")).entrySet().stream()
+                        .map(it -> Json.text(it.getKey()) + ": " + variable(it.getValue()))
+                        .collect(Collectors.joining(", ", "--vars={", "}")));
+        return all;
+    }
+
+    /** Returns a value as JSON. A parameter of type string is never a number or a Boolean. */
+    private String variable(String template) {
+        String value = filled(template);
+        boolean text =
+                Program.references(template)
+                        .map(it -> context.parameters().get(it))
+                        .anyMatch(it -> it != null && it.type().equals("string"));
+        return !text && LITERAL.matcher(value).matches() ? value : Json.text(value);
+    }
+
+    private String name(String key, String fallback) {
+        String name = filled(option(key, fallback));
+        if (!NAME.matcher(name).matches()) {
+            throw ProgramError.OPTION.exception(
+                    "the " + key + " of the dbt task is not a plain name",
+                    "use only letters, digits, '_', '-' and '$'");
+        }
+        return name;
+    }
+
+    private String filled(String template) {
+        return Program.REFERENCE
+                .matcher(template)
+                .replaceAll(it -> {
+                    BoundValue value = context.parameters().get(it.group(1));
+                    if (value != null && JINJA.matcher(value.text()).find()) {
+                        throw ProgramError.OPTION.exception(
+                                "parameter '"
+                                        + value.name()
+                                        + "' contains Jinja, which dbt would execute",
+                                "remove the braces from its value");
+                    }
+                    return Matcher.quoteReplacement(value == null ? it.group() : value.text());
+                });
+    }
+
+    /**
+     * Returns the beginning of the URIs of the tables; empty if only the profile has the address.
+     */
+    private String server() {
+        return DatasetUri.connection(option("on", ""))
+                .map(it -> Program.pairs(values(Program.BOUND)).get(it + ".url"))
+                .flatMap(RemoteUri::parse)
+                .map(it -> it.scheme() + "://" + it.endpoint())
+                .orElse("");
+    }
+
+    private String option(String key, String fallback) {
+        return context.source().option(key).orElse(fallback);
+    }
+
+    private List<String> values(String key) {
+        return context.source().options().getOrDefault(key, List.of());
+    }
+}

@@ -1,0 +1,148 @@
+"""Runs one dbt command for DbtTask, and reports its progress as JSON lines on standard output.
+
+dbt's messages can quote rows, so they go only to standard error and into artifacts.
+"""
+
+import json
+import os
+import re
+import signal
+import sys
+import tempfile
+import threading
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+MANIFEST_VERSION = 12
+
+# At four bytes for a character, this is the limit of TaskReporter.artifact.
+CHUNK_CHARS = 500_000
+
+# dbt hides the values of variables with this prefix, and refuses them in models.
+PASSWORD = "DBT_ENV_SECRET_RUNINK_PASSWORD"
+
+
+class Channel:
+    """The original standard output. Whatever dbt prints goes to standard error instead."""
+
+    def __init__(self) -> None:
+        self.stream = os.fdopen(os.dup(1), "w")
+        self.lock = threading.RLock()
+        os.dup2(2, 1)
+
+    def send(self, **message: Any) -> None:
+        with self.lock:
+            self.stream.write(json.dumps(message) + "\n")
+            self.stream.flush()
+
+    def artifact(self, name: str, text: str) -> None:
+        start = 0
+        while start < len(text):
+            limit = start + CHUNK_CHARS
+            end = text.rfind("\n", start, limit) + 1 or limit
+            self.send(artifact=name, text=text[start:end])
+            start = end
+
+
+def write_profile(request: dict[str, Any], directory: Path) -> list[str]:
+    """Returns the arguments that select the profile. libpq takes TLS settings from variables."""
+    file = directory / "profiles.yml"
+    if request["profiles"]:
+        file.write_bytes(Path(request["profiles"]).read_bytes())
+        return [f"--target={request['target']}"] if request["target"] else []
+    os.environ[PASSWORD] = os.environ.pop("PGPASSWORD", "")
+    target = request["target"] or "default"
+    output = {
+        "type": "postgres",
+        "host": os.environ["PGHOST"],
+        "port": int(os.environ["PGPORT"]),
+        "user": os.environ["PGUSER"],
+        "password": "{{ env_var('" + PASSWORD + "') }}" if os.environ[PASSWORD] else "",
+        "dbname": os.environ["PGDATABASE"].strip("/"),
+        "schema": request["schema"],
+        "threads": 4,
+    }
+    file.write_text(json.dumps({"runink": {"target": target, "outputs": {target: output}}}))
+    return ["--profile=runink"]
+
+
+def unsupported() -> tuple[str, str] | None:
+    """Returns why this runtime cannot be used, if so."""
+    try:
+        import dbt.cli.main
+        import dbt.version
+    except ModuleNotFoundError as error:
+        print(error, file=sys.stderr)
+        return "NO_MODULE", error.name or ""
+    from dbt.contracts.graph.manifest import WritableManifest
+
+    manifest = WritableManifest.dbt_schema_version.version
+    release = tuple(map(int, dbt.version.__version__.split(".")[:2]))
+    if manifest != MANIFEST_VERSION or not (1, 10) <= release < (2, 0):
+        return "VERSION", f"{dbt.version.__version__}, with manifest version {manifest}"
+    return None
+
+
+def refusal(error: BaseException | None) -> tuple[str, str]:
+    """Classifies an error that occurred before any node was selected."""
+    adapter = re.search(r"Could not find adapter type (\w+)", str(error))
+    if adapter:
+        return "NO_ADAPTER", adapter[1]
+    kind = type(error).__name__
+    return ("NO_PACKAGE" if kind == "UninstalledPackagesFoundError" else "INVALID"), kind
+
+
+def retain(channel: Channel, target: Path, nodes: Iterable[Any]) -> None:
+    compiled = [
+        f"-- {it.unique_id} ({it.original_file_path})\n{it.compiled_code.strip()}\n\n"
+        for it in nodes
+        if getattr(it, "compiled_code", None)
+    ]
+    channel.artifact("compiled.sql", "".join(compiled))
+    for name in ("run_results.json", "sources.json", "manifest.json"):
+        if (target / name).exists():
+            # An erasure overwrites whole lines. These sequences cannot occur inside a string.
+            text = (target / name).read_text(encoding="utf-8")
+            text = re.sub(r', (?="(unique_id|message|failures|\w+\.\w[^"\\]*)": )', ",\n", text)
+            channel.artifact(name, text)
+
+
+def run(request: dict[str, Any], channel: Channel, memory: Path, scratch: Path) -> tuple[str, str]:
+    from dbt.cli.main import dbtRunner
+    from runink_dbt_attempt import Attempt
+
+    arguments = [*request["arguments"], *write_profile(request, memory)]
+    arguments += [f"--profiles-dir={memory}", f"--target-path={scratch}", f"--log-path={scratch}"]
+    arguments += ["--log-level-file=none", "--no-use-colors", "--no-partial-parse"]
+    os.chdir(request["project"])
+    attempt = Attempt(request, channel.send)
+    result = dbtRunner().invoke(arguments)
+    if type(result.exception).__name__ == "DbtUsageException":
+        print(result.exception, file=sys.stderr)
+    if attempt.plan is None:
+        return refusal(result.exception)
+    if not attempt.plan.selected:
+        return "EMPTY", ""
+    attempt.conclude()
+    retain(channel, scratch, attempt.executed.values())
+    if result.success:
+        return "SUCCEEDED", ""
+    return "FAILED", type(result.exception).__name__ if result.exception else ""
+
+
+def main() -> None:
+    file = Path(sys.argv[1])
+    channel = Channel()
+    # A shell starts a background job with this signal ignored. dbt cancels its queries on it.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    channel.send(pid=os.getpid())
+    os.environ.update(DO_NOT_TRACK="1", DBT_SEND_ANONYMOUS_USAGE_STATS="false")
+    with tempfile.TemporaryDirectory(dir=os.environ.get("RUNI_SCRATCH")) as scratch:
+        request = json.loads(file.read_bytes())
+        end, detail = unsupported() or run(request, channel, file.parent, Path(scratch))
+    channel.send(end=end, text=detail)
+
+
+if __name__ == "__main__":
+    main()
