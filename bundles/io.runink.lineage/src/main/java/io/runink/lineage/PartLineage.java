@@ -3,6 +3,7 @@ package io.runink.lineage;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.task.TaskPart;
 import io.runink.lineage.Facets.InputColumn;
+import io.runink.servicekit.history.ReportedParts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,11 +98,12 @@ record PartLineage(Facets facets, List<TaskPart> parts) {
     }
 
     private static InputColumn column(TaskPart part, TaskPart.Origin origin, DatasetName input) {
-        if (origin.column().equals(TaskPart.Origin.ANY)) {
-            return new InputColumn(input, origin.column(), false, false, "not traced");
-        }
-        String how = origin.copied() ? "passed on" : "by " + part.kind() + " " + part.name();
-        return new InputColumn(input, origin.column(), origin.copied(), false, how);
+        return new InputColumn(
+                input,
+                origin.column(),
+                origin.copied(),
+                false,
+                ReportedParts.describe(part, origin));
     }
 
     private static List<DatasetName> inputs(TaskPart part) {

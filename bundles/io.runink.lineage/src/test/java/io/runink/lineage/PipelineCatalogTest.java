@@ -15,6 +15,8 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.api.task.TaskPart;
+import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.PageRequest;
 import io.runink.service.catalog.PipelineCatalog;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -347,5 +350,54 @@ final class PipelineCatalogTest {
 
         archive(replay(2));
         assertThat(pipeline("orders").counts().completed()).isEqualTo(2);
+    }
+
+    private RunRecord task(int number, String scenario, RunStatus status) {
+        RunRecord run = run(number, "demo", scenario, status);
+        return new RunRecord(
+                run.run(),
+                run.herd(),
+                run.scenario(),
+                run.dagDigest(),
+                run.lock(),
+                run.started(),
+                status,
+                run.publications(),
+                run.report(),
+                Objects.requireNonNull(run.origin()).withTask("key"));
+    }
+
+    @Test
+    void thePartsOfATaskFollowTheirLoadWithoutACycle() throws IOException {
+        archive(
+                task(1, "load", RunStatus.COMPLETED),
+                task(2, "models", RunStatus.FAILED),
+                task(3, "models", RunStatus.FAILED));
+        io.runink.lineage.Samples.storeParts(bench.home.resolve("lineage"), "20260101-000002");
+        TaskPart.Output raw =
+                new TaskPart.Output("postgres://localhost:5432/dw/raw", true, new TreeMap<>());
+        TaskPart load =
+                new TaskPart(
+                        "raw",
+                        "raw",
+                        "seed",
+                        false,
+                        TaskPart.Status.SUCCEEDED,
+                        1,
+                        1L,
+                        List.of(),
+                        raw,
+                        "",
+                        "");
+        Files.write(bench.home.resolve("lineage/20260101-000001.parts"), List.of(Json.text(load)));
+        Function<String, Dataset> table =
+                it -> catalog.dataset(bench.caller(), new CatalogName("", it));
+
+        assertThat(table.apply("raw").writers()).hasSize(1);
+        assertThat(table.apply("raw").readers()).hasSize(1);
+        assertThat(table.apply("staged").readers()).isEmpty();
+        assertThat(table.apply("staged").writers().getFirst().lastRun())
+                .isEqualTo("20260101-000002");
+        assertThat(table.apply("skipped").writers().getFirst().lastRun()).isNull();
     }
 }

@@ -8,6 +8,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.servicekit.history.RunGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -190,7 +191,8 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         Instant now = clock.instant();
-        Predicate<String> neededName = kind.needed(image);
+        Predicate<String> neededName =
+                kind.needed(image).or(new LatestParts(this::groups)::contains);
         Predicate<Stored> needed = it -> neededName.test(it.name());
         Predicate<Stored> free = it -> !it.isRecent(now) && own.test(it.name()) && !needed.test(it);
         List<Stored> expired = new ArrayList<>();
@@ -230,6 +232,10 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         delete(kind, limits.exceeding(owned, needed, now).stream().filter(free).toList());
+    }
+
+    private Collection<RunGroup> groups() {
+        return catalog.summarize(RunGroup.ALL, List.of()).values().values();
     }
 
     private void shrinkHistory(

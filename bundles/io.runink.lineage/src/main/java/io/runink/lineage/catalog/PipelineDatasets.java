@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,16 +74,15 @@ public final class PipelineDatasets {
     /** Endpoints by DAG digest. DAGs are immutable. */
     private final Map<String, List<Endpoint>> cache = new ConcurrentHashMap<>();
 
+    /** The nodes of the tasks of the cached DAGs, by digest. */
+    private final Map<String, String> tasks = new ConcurrentHashMap<>();
+
+    private final PipelineParts parts = new PipelineParts();
+
     /** Returns the datasets of pipelines, sorted by herd and URI, each with its name in lineage. */
     public Map<Dataset, DatasetName> of(ServiceContext context, List<PipelineState> pipelines) {
-        Map<String, List<Binding>> grouped = new TreeMap<>();
-        for (PipelineState pipeline : pipelines) {
-            for (Binding it : bindings(context, pipeline)) {
-                grouped.computeIfAbsent(
-                                it.herd() + "/" + it.dataset().uri(), _ -> new ArrayList<>())
-                        .add(it);
-            }
-        }
+        Map<String, List<Binding>> grouped =
+                grouped(pipelines.stream().flatMap(it -> bindings(context, it).stream()).toList());
         List<DatasetName> outputs =
                 grouped.values().stream()
                         .flatMap(List::stream)
@@ -120,6 +120,37 @@ public final class PipelineDatasets {
                     name);
         }
         return datasets;
+    }
+
+    /** Groups by herd and dataset. A table that has two spellings gets the shorter one. */
+    private static Map<String, List<Binding>> grouped(List<Binding> all) {
+        Map<DatasetName, DatasetName> shorter = new HashMap<>();
+        all.stream()
+                .map(Binding::dataset)
+                .filter(it -> !Trace.qualified(it).equals(it))
+                .forEach(it -> shorter.put(Trace.qualified(it), it));
+        Map<String, List<Binding>> grouped = new TreeMap<>();
+        for (Binding it : all) {
+            DatasetName name = shorter.getOrDefault(it.dataset(), it.dataset());
+            grouped.computeIfAbsent(it.herd() + "/" + name.uri(), _ -> new ArrayList<>())
+                    .add(new Binding(it.herd(), name, it.writes(), it.schema(), it.use()));
+        }
+        return grouped;
+    }
+
+    private List<Binding> reported(ServiceContext context, PipelineState pipeline) {
+        List<Binding> bindings = new ArrayList<>();
+        for (PipelineParts.Use it : parts.of(context, pipeline, dag -> task(context, dag))) {
+            DatasetName.of(it.uri())
+                    .map(name -> new Binding(pipeline.herd, name, it.writes(), null, it.use()))
+                    .ifPresent(bindings::add);
+        }
+        return bindings;
+    }
+
+    private Optional<String> task(ServiceContext context, String digest) {
+        var _ = endpoints(context, digest);
+        return Optional.ofNullable(tasks.get(digest));
     }
 
     private static List<String> included(DatasetName input, List<DatasetName> outputs) {
@@ -165,7 +196,7 @@ public final class PipelineDatasets {
                     new Version(pipeline.dag(), context.workspace().root(), Map.of(), Map.of()));
         }
         Map<DatasetName, RunSummary> written = written(context, pipeline);
-        List<Binding> bindings = new ArrayList<>();
+        List<Binding> bindings = reported(context, pipeline);
         for (Version version : versions) {
             DatasetUris uris = uris(context.at(version.workspace()), pipeline);
             for (Endpoint it : endpoints(context, version.dag())) {
@@ -311,7 +342,9 @@ public final class PipelineDatasets {
         }
         if (cache.size() >= CACHED_MAX) {
             cache.clear();
+            tasks.clear();
         }
+        TaskNode.of(dag).ifPresent(it -> tasks.put(digest, it.node()));
         cache.put(digest, endpoints);
         return endpoints;
     }

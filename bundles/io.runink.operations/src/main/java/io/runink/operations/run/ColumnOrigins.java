@@ -1,10 +1,13 @@
 package io.runink.operations.run;
 
+import io.runink.api.lineage.DatasetName;
+import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.service.provenance.ReceiptError;
 import io.runink.service.run.RunService.ColumnOrigin;
 import io.runink.service.run.RunService.OutputLineage;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.history.ReportedParts;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.net.URI;
@@ -78,7 +81,12 @@ public final class ColumnOrigins {
                     lines.filter(it -> it.contains("\"eventType\":\"START\""))
                             .map(it -> Json.read(it.getBytes(StandardCharsets.UTF_8), Event.class))
                             .toList();
-            return events.isEmpty() ? List.of() : new ColumnOrigins(events).outputs();
+            List<OutputLineage> outputs =
+                    events.isEmpty() ? new ArrayList<>() : new ColumnOrigins(events).outputs();
+            for (TaskPart part : ReportedParts.in(FileKind.LINEAGE.in(home), run)) {
+                part.written().ifPresent(it -> outputs.add(reported(part, it)));
+            }
+            return outputs;
         } catch (NoSuchFileException e) {
             throw ReceiptError.NO_LINEAGE.exception(
                     "no lineage is stored for run '" + run + "'",
@@ -87,6 +95,28 @@ public final class ColumnOrigins {
         } catch (IOException e) {
             throw AtomicFile.unreadable(file.toString(), e);
         }
+    }
+
+    private static OutputLineage reported(TaskPart part, TaskPart.Output output) {
+        SortedMap<String, List<ColumnOrigin>> columns = new TreeMap<>();
+        output.columns()
+                .forEach((name, origins) ->
+                        columns.put(name, origins.stream().map(it -> reported(part, it)).toList()));
+        return new OutputLineage(part.name(), lineageUri(output.uri()), columns);
+    }
+
+    private static ColumnOrigin reported(TaskPart part, TaskPart.Origin origin) {
+        String uri = part.inputs().get(origin.input());
+        return new ColumnOrigin(
+                uri.substring(uri.lastIndexOf('/') + 1),
+                lineageUri(uri),
+                origin.column(),
+                false,
+                ReportedParts.describe(part, origin));
+    }
+
+    private static String lineageUri(String uri) {
+        return DatasetName.of(uri).map(DatasetName::uri).orElse(uri);
     }
 
     private List<OutputLineage> outputs() {

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param stepUsesPartition whether a step has a placeholder for the partition
  * @param firstHour the first hour that its partition or a placeholder denotes; empty for none
  * @param lastHour likewise, the last hour
+ * @param task the node of a task that can report parts; null for none
  */
 public record Footprint(
         List<Input> inputs,
@@ -47,7 +48,8 @@ public record Footprint(
         boolean approval,
         boolean stepUsesPartition,
         String firstHour,
-        String lastHour) {
+        String lastHour,
+        Node.@Nullable Source task) {
 
     /**
      * A dataset that a source or a task reads.
@@ -164,26 +166,21 @@ public record Footprint(
                 false,
                 false,
                 "",
-                "");
+                "",
+                null);
     }
 
     /** Resolves the datasets of a definition, given its DAG as it was compiled. */
     static Footprint of(ServiceContext context, RunDefinition definition, Dag compiled) {
         DatasetUris uris = new DatasetUris(context.at(Path.of(definition.workspace())));
         Dag dag = definition.bindings().effective(compiled);
-        SortedSet<String> hours = new TreeSet<>();
         List<String> keys = new ArrayList<>();
         PartitionKey.parse(definition.partition())
                 .ifPresent(partition -> {
                     keys.add(partition.text());
                     Placeholders.of(compiled).forEach(it -> keys.add(partition.fill(it)));
                 });
-        keys.stream()
-                .flatMap(it -> PartitionKey.parse(it).stream())
-                .forEach(it -> {
-                    hours.add(it.first(ChronoUnit.HOURS).text());
-                    hours.add(it.last(ChronoUnit.HOURS).text());
-                });
+        SortedSet<String> hours = hours(keys);
         Plugins plugins = context.plugins();
         Set<Node.Source> keyed = SourceRoles.references(dag, plugins, WriteEffect.UPSERT);
         Set<Node.Source> appended = SourceRoles.references(dag, plugins, WriteEffect.APPEND);
@@ -221,7 +218,23 @@ public record Footprint(
                 task != null && task.builtIn() && task.option("approval").isPresent(),
                 keys.stream().anyMatch(key -> SourceRoles.fillsStep(compiled, dag, key)),
                 hours.isEmpty() ? "" : hours.getFirst(),
-                hours.isEmpty() ? "" : hours.getLast());
+                hours.isEmpty() ? "" : hours.getLast(),
+                reporter(task));
+    }
+
+    private static Node.@Nullable Source reporter(@Nullable TaskNode task) {
+        return (task == null || task.builtIn()) ? null : task.source();
+    }
+
+    private static SortedSet<String> hours(List<String> keys) {
+        SortedSet<String> hours = new TreeSet<>();
+        keys.stream()
+                .flatMap(it -> PartitionKey.parse(it).stream())
+                .forEach(it -> {
+                    hours.add(it.first(ChronoUnit.HOURS).text());
+                    hours.add(it.last(ChronoUnit.HOURS).text());
+                });
+        return hours;
     }
 
     private static Reference reference(boolean keyed, boolean appended, boolean partitioned) {

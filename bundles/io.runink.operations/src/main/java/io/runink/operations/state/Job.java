@@ -14,11 +14,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,7 +48,11 @@ public final class Job {
     }
 
     private final RunDefinition definition;
-    private final Footprint footprint;
+
+    /** What its DAG says. Unlike the footprint, this does not change with a run. */
+    final Footprint declared;
+
+    private Footprint footprint;
     private final @Nullable Deployed deployed;
 
     /** Newest first. */
@@ -94,6 +100,12 @@ public final class Job {
     /** When a user last withdrew a correction of its rows. */
     Instant withdrawn = RunGroup.NEVER;
 
+    /** The outputs that the parts of its task have reported. */
+    final Set<String> reported = new LinkedHashSet<>();
+
+    /** Whether the parts of its last completed run cannot be read. */
+    boolean partsDamaged;
+
     @Nullable RunRecord held;
 
     Activity activity = Activity.IDLE;
@@ -101,6 +113,7 @@ public final class Job {
 
     Job(RunDefinition definition, Footprint footprint, @Nullable Deployed deployed) {
         this.definition = definition;
+        this.declared = footprint;
         this.footprint = footprint;
         this.deployed = deployed;
     }
@@ -112,6 +125,10 @@ public final class Job {
 
     public Footprint footprint() {
         return footprint;
+    }
+
+    void extend(Footprint withParts) {
+        footprint = withParts;
     }
 
     /** Returns its deployment; empty if it was run manually. */
@@ -145,7 +162,7 @@ public final class Job {
                 definition.scenario(),
                 definition.partition(),
                 items(definition).toString(),
-                footprint.written().toString());
+                declared.written().toString());
     }
 
     /** Returns a key that the scenarios of one workflow share for one partition. */

@@ -133,7 +133,7 @@ final class Jobs {
     }
 
     private static boolean sharesDatasets(Job job, RunDefinition run, Footprint footprint) {
-        Footprint own = job.footprint();
+        Footprint own = job.declared;
         boolean outputs =
                 own.outputs().isEmpty()
                         ? footprint.outputs().isEmpty()

@@ -15,6 +15,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.RunGroup;
 import io.runink.servicekit.history.WriteEffect;
 import io.runink.support.home.FileKind;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class StateReader {
     private final Supplier<QuarantineService> quarantine;
 
     private final Footprints footprints = new Footprints();
+    private final PartDatasets.Cache parts = new PartDatasets.Cache();
 
     public StateReader(
             Services services,
@@ -62,6 +65,7 @@ public final class StateReader {
         List<RunGroup> runs = List.copyOf(new StoredRuns(context).summarize(RunGroup.ALL).values());
         Jobs jobs =
                 new Jobs(expected(context, image, runs), runs, it -> footprints.of(context, it));
+        addParts(context, jobs.all());
         List<QuarantineService.OpenRows> rejected =
                 runs.isEmpty() ? List.of() : quarantine.get().openRows(context.caller());
         rejected.forEach(jobs::addRejected);
@@ -132,6 +136,24 @@ public final class StateReader {
                     }
                 });
         return jobs;
+    }
+
+    private void addParts(ServiceContext context, List<Job> jobs) {
+        if (jobs.stream().allMatch(it -> it.declared.task() == null)) {
+            return;
+        }
+        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        // The parts of a running task are often in transit, and are not needed.
+        Collection<String> missing = context.replica().sync();
+        JobParts.addTo(
+                jobs,
+                run -> {
+                    String name = run + ".parts";
+                    if (missing.stream().anyMatch(it -> it.endsWith(name))) {
+                        context.files().require(FileKind.LINEAGE, name);
+                    }
+                    return parts.in(lineage, run);
+                });
     }
 
     private void addActivity(ServiceContext context, BarnImage image, Jobs jobs) {

@@ -263,7 +263,11 @@ final class StateRules {
         if (built == null) {
             return Optional.empty();
         }
-        for (Footprint.Output output : job.footprint().outputs()) {
+        if (job.partsDamaged) {
+            return because(Cause.DEFINITION, "the parts of run " + built.run() + " cannot be read");
+        }
+        // All partitions report the same tables, so only the latest has to restore them.
+        for (Footprint.Output output : (job.past ? job.declared : job.footprint()).outputs()) {
             if (graph.writes(output.uri()).stream()
                     .anyMatch(it ->
                             it.changed().isAfter(built.until())
@@ -306,7 +310,9 @@ final class StateRules {
      * Two deployments that replace one dataset would outdate each other forever, so they do not.
      */
     private static boolean overwrites(Job later, Job job, Footprint.Output output) {
-        return (output.effect() == WriteEffect.REPLACE || later.footprint().replaces(output.uri()))
+        return (output.effect() == WriteEffect.REPLACE
+                        || later.declared.replaces(output.uri())
+                        || (later.retired && later.reported.contains(output.uri())))
                 && (later.retired || (later.past && !job.past));
     }
 

@@ -219,7 +219,8 @@ final class SimulatedPipeline {
                 false,
                 false,
                 partition.isEmpty() ? "" : partition + "T00",
-                partition.isEmpty() ? "" : partition + "T23");
+                partition.isEmpty() ? "" : partition + "T23",
+                null);
     }
 
     private Footprint.Input asInput(Reads reads, Footprint.Reference kind) {

@@ -30,4 +30,12 @@ public final class ReportedParts {
             throw AtomicFile.unreadable(file.path().toString(), e);
         }
     }
+
+    /** Describes how a part derives a column from an origin. */
+    public static String describe(TaskPart part, TaskPart.Origin origin) {
+        if (origin.column().equals(TaskPart.Origin.ANY)) {
+            return "not traced";
+        }
+        return origin.copied() ? "passed on" : "by " + part.kind() + " " + part.name();
+    }
 }

@@ -1,0 +1,89 @@
+package io.runink.lineage.catalog;
+
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunStatus;
+import io.runink.service.catalog.PipelineCatalog.DatasetUse;
+import io.runink.service.run.RunSummary;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.PartDatasets;
+import io.runink.support.home.FileKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Finds the datasets that the task of a pipeline has reported. Thread-safe. */
+final class PipelineParts {
+    /** The use of a dataset by the task. */
+    record Use(String uri, boolean writes, DatasetUse use) {}
+
+    private final PartDatasets.Cache cache = new PartDatasets.Cache();
+
+    /** Omits the inputs that the task writes itself, which would look like cycles. */
+    List<Use> of(
+            ServiceContext context,
+            PipelineState pipeline,
+            Function<String, Optional<String>> taskNodes) {
+        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        Map<String, DatasetUse> inputs = new LinkedHashMap<>();
+        Map<String, DatasetUse> outputs = new LinkedHashMap<>();
+        for (RunSummary run : runs(pipeline).reversed()) {
+            PartDatasets parts = cache.in(lineage, run.run());
+            if (!parts.isEmpty()) {
+                String node = taskNodes.apply(run.dag()).orElse(null);
+                Function<String, DatasetUse> used =
+                        uri ->
+                                new DatasetUse(
+                                        pipeline.name,
+                                        run.dag(),
+                                        node,
+                                        uri,
+                                        run.run(),
+                                        run.started());
+                parts.inputs().forEach(it -> inputs.put(it, used.apply(it)));
+                parts.built().forEach(it -> outputs.put(it, used.apply(it)));
+                for (String uri : parts.outputs()) {
+                    outputs.putIfAbsent(
+                            uri, new DatasetUse(pipeline.name, run.dag(), node, uri, null, null));
+                }
+            }
+        }
+        inputs.keySet().removeAll(outputs.keySet());
+        List<Use> uses = new ArrayList<>();
+        inputs.forEach((uri, use) -> uses.add(new Use(uri, false, use)));
+        outputs.forEach((uri, use) -> uses.add(new Use(uri, true, use)));
+        return uses;
+    }
+
+    /** Returns the ended runs since the last completed one of each deployment, newest first. */
+    private static List<RunSummary> runs(PipelineState pipeline) {
+        PipelineRuns.Execution latest = pipeline.runs.latest();
+        RunOrigin origin = latest == null ? null : latest.origin();
+        if (origin == null || origin.task() == null) {
+            return List.of();
+        }
+        Set<String> open = new HashSet<>(Set.of(origin.deployment()));
+        pipeline.deployments.forEach(it -> open.add(it.name()));
+        List<RunSummary> known = new ArrayList<>(pipeline.runs.recent());
+        pipeline.runs.writers().forEach(it -> known.add(it.run()));
+        List<RunSummary> runs = new ArrayList<>();
+        for (RunSummary run : known) {
+            String deployment = Objects.requireNonNullElse(run.deployment(), "");
+            RunStatus status = RunStatus.valueOf(run.status().toUpperCase(Locale.ROOT));
+            if (status.ended() && (open.contains(deployment) || runs.isEmpty())) {
+                runs.add(run);
+                if (status == RunStatus.COMPLETED) {
+                    open.remove(deployment);
+                }
+            }
+        }
+        return runs;
+    }
+}

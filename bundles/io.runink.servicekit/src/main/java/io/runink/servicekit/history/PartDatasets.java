@@ -1,0 +1,79 @@
+package io.runink.servicekit.history;
+
+import io.runink.api.error.RuninkException;
+import io.runink.api.task.TaskPart;
+import io.runink.support.home.PartFile;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The URIs of the datasets that the parts of a run use.
+ *
+ * @param inputs including those that other parts write
+ * @param outputs including those of skipped parts
+ * @param built the outputs of the parts that passed
+ * @param damaged whether the parts cannot be read
+ */
+public record PartDatasets(
+        List<String> inputs, List<String> outputs, List<String> built, boolean damaged) {
+
+    public static final PartDatasets NONE = of(List.of());
+
+    /** Summarizes the parts of a run. */
+    public static PartDatasets of(List<TaskPart> parts) {
+        // A check may compare an output with a dataset that is derived from it, which is no cycle.
+        boolean builds = parts.stream().anyMatch(it -> !it.check() && it.output() != null);
+        return new PartDatasets(
+                shared(
+                        parts.stream()
+                                .filter(it -> !(builds && it.check()))
+                                .flatMap(it -> it.inputs().stream())),
+                outputsOf(parts.stream()),
+                outputsOf(parts.stream().filter(it -> it.status().passed())),
+                false);
+    }
+
+    private static List<String> outputsOf(Stream<TaskPart> parts) {
+        return shared(
+                parts.flatMap(it -> Stream.ofNullable(it.output())).map(TaskPart.Output::uri));
+    }
+
+    private static List<String> shared(Stream<String> uris) {
+        return uris.distinct().map(String::intern).toList();
+    }
+
+    /** Returns whether no dataset is known. */
+    public boolean isEmpty() {
+        return inputs.isEmpty() && outputs.isEmpty();
+    }
+
+    /** Parses a file again only after it has changed. Thread-safe. */
+    public static final class Cache {
+        /** An entry takes about 12 bytes for each part. */
+        private static final int RUNS_MAX = 5000;
+
+        private record Stamp(File file, long bytes, long modified) {}
+
+        private final Map<Stamp, PartDatasets> known = new ConcurrentHashMap<>();
+
+        /** Like {@link ReportedParts#in}, but does not throw for a damaged file. */
+        public PartDatasets in(Path lineage, String run) {
+            File file = PartFile.of(lineage, run).path().toFile();
+            Stamp stamp = new Stamp(file, file.length(), file.lastModified());
+            if (known.size() >= RUNS_MAX) {
+                known.clear();
+            }
+            try {
+                return stamp.bytes() == 0
+                        ? NONE
+                        : known.computeIfAbsent(stamp, _ -> of(ReportedParts.in(lineage, run)));
+            } catch (RuninkException e) {
+                return new PartDatasets(List.of(), List.of(), List.of(), true);
+            }
+        }
+    }
+}
