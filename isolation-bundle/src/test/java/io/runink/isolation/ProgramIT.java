@@ -228,9 +228,9 @@ final class ProgramIT {
 
     @ParameterizedTest
     @EnumSource(names = {"FULL", "SANDBOX"})
-    void itMayHaveTwoThousandFiles(IsolationLevel level) throws Exception {
+    void itMayHaveAsManyFilesAsTheCompilerAllows(IsolationLevel level) throws Exception {
         slices.need(level);
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 2_500; i++) {
             int content = Posix.memfd("model", new byte[] {'x'});
             files.add(new LaunchSpec.Copy(content, "dbt/" + i % 400 + "/" + i + ".sql"));
         }
@@ -242,6 +242,6 @@ final class ProgramIT {
                     len(os.listdir('/proc/self/fd')))
                 """;
 
-        assertThat(python(level, LaunchSpec.Setup.NONE, script)).isEqualTo("2000 False 4\n");
+        assertThat(python(level, LaunchSpec.Setup.NONE, script)).isEqualTo("2500 False 4\n");
     }
 }

@@ -12,9 +12,11 @@ import io.runink.api.parameter.BoundValue;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Scenario;
+import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.authority.Authorities;
 import io.runink.compile.authority.CommandCheck;
+import io.runink.compile.authority.DbtCheck;
 import io.runink.compile.authority.ProgramSources;
 import io.runink.compile.authority.PythonCheck;
 import io.runink.compile.binding.ConnectorCheck;
@@ -128,7 +130,8 @@ final class ScenarioCompilation {
      *
      * @param file the declarations of the contract files; empty if they have errors
      */
-    Optional<Result> compile(Optional<ContractFile> file, QueryAnalyzer analyzer) {
+    Optional<Result> compile(
+            Optional<ContractFile> file, QueryAnalyzer analyzer, ScenarioReader reader) {
         SupportedTags.check(written, problems);
         PlacementTags.check(written, problems);
         new ConnectorCheck(plugins, problems).check(written);
@@ -151,9 +154,10 @@ final class ScenarioCompilation {
         SortedMap<String, String> programs = commands.check(scenario, resolved);
         PythonCheck python = new PythonCheck(request.workspace(), places, problems, commands);
         python.check(scenario, resolved);
-        new ProgramSources(python).check(scenario);
         PlaceholderCheck placeholders =
                 new PlaceholderCheck(parameters, request, plugins, places, problems);
+        DbtCheck dbt = new DbtCheck(request.workspace(), reader, commands, placeholders, problems);
+        new ProgramSources(python, dbt).check(scenario);
         if (!placeholders.check(scenario, resolved, commands::describes) || graph.isEmpty()) {
             return Optional.empty();
         }

@@ -105,7 +105,7 @@ final class ScenarioCompiler {
                                                     triggers,
                                                     masked,
                                                     problems)
-                                            .compile(file.map(it::addedTo), analyzer));
+                                            .compile(file.map(it::addedTo), analyzer, scenarios));
             ScenarioOrder.required(all.orElseThrow(), scenario.get(), problems);
             SourcePositions places = new SourcePositions(request.scenario(), text.orElseThrow());
             step =

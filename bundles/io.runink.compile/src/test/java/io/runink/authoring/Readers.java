@@ -4,7 +4,6 @@ import io.runink.api.contract.ContractReader;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.authoring.contract.ContractFileReader;
-import io.runink.authoring.scenario.parser.ScenarioParser;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,7 +13,7 @@ public final class Readers {
     private Readers() {}
 
     public static ScenarioReader scenarios() {
-        return ScenarioParser::parse;
+        return new ScenarioReaderComponent();
     }
 
     public static ContractReader contracts(List<Path> classPath, Plugins plugins) {

@@ -7,8 +7,10 @@ import io.runink.api.plugin.FormatOption;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The plugins of a distribution: the whole catalog is installed, except those excluded. */
 final class InstalledPlugins implements Plugins {
@@ -68,6 +70,7 @@ final class InstalledPlugins implements Plugins {
                     Steps.KEYS);
 
     private final List<String> without;
+    private final List<Plugin> added = new ArrayList<>();
 
     InstalledPlugins(String... without) {
         this.without = List.of(without);
@@ -109,7 +112,9 @@ final class InstalledPlugins implements Plugins {
 
     @Override
     public List<Plugin> installed() {
-        return CATALOGUE.stream().filter(it -> !without.contains(it.name())).toList();
+        return Stream.concat(CATALOGUE.stream(), added.stream())
+                .filter(it -> !without.contains(it.name()))
+                .toList();
     }
 
     @Override
@@ -135,5 +140,9 @@ final class InstalledPlugins implements Plugins {
     @Override
     public void configure(String plugin, String key, String value) {
         throw new UnsupportedOperationException(plugin);
+    }
+
+    void add(Plugin plugin) {
+        added.add(plugin);
     }
 }

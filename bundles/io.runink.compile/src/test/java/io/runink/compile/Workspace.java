@@ -59,6 +59,11 @@ public final class Workspace {
         return this;
     }
 
+    Workspace with(Plugin plugin) {
+        plugins.add(plugin);
+        return this;
+    }
+
     /** Analyzes queries with DuckDB in this process. */
     Workspace analyzing() {
         analyzer = query -> Optional.of(AnalyzerMain.analyze(query));

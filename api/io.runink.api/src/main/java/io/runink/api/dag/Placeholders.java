@@ -24,7 +24,7 @@ public final class Placeholders {
 
     /** The parameters of a step that runs an external program. */
     private static final List<String> PROGRAM =
-            List.of("run", "files", Program.ARGV, Program.FILES, Program.BOUND);
+            List.of("run", "files", Program.ARGV, Program.FILES, Program.LINKED, Program.BOUND);
 
     private Placeholders() {}
 

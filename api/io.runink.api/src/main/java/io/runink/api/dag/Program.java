@@ -32,6 +32,17 @@ public record Program(
     /** The option that contains {@link #files}. */
     public static final String FILES = "program.files";
 
+    /**
+     * The option that gives some {@link #files} another path in a sandbox, which has no links. Each
+     * file is followed by that path.
+     */
+    public static final String LINKED = "program.linked";
+
+    /**
+     * The limit on the total size of {@link #files}, which are copied into the program's memory.
+     */
+    public static final int BYTES_MAX = 32 * 1024 * 1024;
+
     /** The option in which a run binds connections, as {@code connection.field=value}. */
     public static final String BOUND = "program.bound";
 

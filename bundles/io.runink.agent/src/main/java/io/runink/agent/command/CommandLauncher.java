@@ -12,9 +12,12 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.runtime.RuntimeLock;
 import io.runink.posix.Posix;
+import io.runink.spi.isolation.LaunchSpec;
 import io.runink.spi.isolation.Launcher;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Starts external commands, each at the isolation level of its run. */
 public final class CommandLauncher {
@@ -56,7 +59,7 @@ public final class CommandLauncher {
                                 assignment.plan().isolation(),
                                 slice.resources(),
                                 Path.of(assignment.workspace()))
-                        .files(grant.files())
+                        .files(linked(grant.files(), Program.options(node)))
                         .secrets(grant.secrets())
                         .bound(Program.options(node));
         PythonAdapter.files(program.argv()).forEach(request::file);
@@ -78,5 +81,20 @@ public final class CommandLauncher {
         } finally {
             Posix.close(errors);
         }
+    }
+
+    /** Applies {@link Program#LINKED}. The launcher rejects paths outside the working directory. */
+    static List<LaunchSpec.Copy> linked(
+            List<LaunchSpec.Copy> files, Map<String, List<String>> options) {
+        List<String> pairs = options.getOrDefault(Program.LINKED, List.of());
+        Map<String, String> paths = new HashMap<>();
+        for (int i = 1; i < pairs.size(); i += 2) {
+            paths.put(pairs.get(i - 1), pairs.get(i));
+        }
+        return files.stream()
+                .map(it ->
+                        new LaunchSpec.Copy(
+                                it.descriptor(), paths.getOrDefault(it.name(), it.name())))
+                .toList();
     }
 }

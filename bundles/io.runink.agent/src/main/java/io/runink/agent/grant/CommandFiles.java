@@ -2,6 +2,7 @@ package io.runink.agent.grant;
 
 import io.runink.agent.error.AgentError;
 import io.runink.agent.output.StagedFiles;
+import io.runink.api.dag.Program;
 import io.runink.api.error.RuninkException;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
@@ -23,7 +24,7 @@ import java.util.Map;
 final class CommandFiles {
 
     /** The limit on the total size of a command's files, which are copied into its memory. */
-    static final long BYTES_MAX = 32L * 1024 * 1024;
+    static final long BYTES_MAX = Program.BYTES_MAX;
 
     /** Matches the home of any node, since several nodes may share the workspace. */
     private static final String HOME = "/.runink/";

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -73,6 +74,7 @@ public final class CommandCheck {
     private final Problems problems;
     private final SortedMap<String, String> digests = new TreeMap<>();
     private final Map<Location, Program> programs = new HashMap<>();
+    private final Map<Location, List<String>> linked = new HashMap<>();
 
     public CommandCheck(Path workspace, SourcePositions places, Problems problems) {
         this.workspace = workspace;
@@ -179,6 +181,24 @@ public final class CommandCheck {
                         connections.stream().map(SourceText::text).distinct().toList()));
     }
 
+    /**
+     * Adds to the description of a program, and returns all its files.
+     *
+     * @param files the digests of further files, by path
+     * @param links see {@link Program#LINKED}
+     */
+    List<String> include(Tag tag, Map<String, String> files, List<String> links) {
+        Program old = Objects.requireNonNull(programs.get(tag.place()));
+        List<String> all =
+                Stream.concat(files.keySet().stream(), old.files().stream()).distinct().toList();
+        programs.put(
+                tag.place(),
+                new Program(old.argv(), all, old.runtime(), old.variables(), old.connections()));
+        digests.putAll(files);
+        linked.put(tag.place(), links);
+        return all;
+    }
+
     private boolean listedDirectory(Tag tag, String name) {
         return tag.texts("files").stream()
                         .anyMatch(it -> it.endsWith("/") && (name + "/").startsWith(it))
@@ -201,10 +221,14 @@ public final class CommandCheck {
                         && tag.argument("secrets").isEmpty())) {
             return placed;
         }
+        List<String> links = linked.getOrDefault(tag.place(), List.of());
+        if (!links.isEmpty()) {
+            node = Program.with(node, Map.of(Program.LINKED, links));
+        }
         return new LoweredNode(program.describe(node), placed.vertex(), placed.inflows());
     }
 
-    private static List<SourceText> values(Tag tag, String key) {
+    static List<SourceText> values(Tag tag, String key) {
         List<SourceText> values = new ArrayList<>();
         for (Tag.Argument argument : tag.argument(key).stream().toList()) {
             int item = 0;
@@ -289,7 +313,7 @@ public final class CommandCheck {
         }
     }
 
-    private void wrong(SourceText argument, String what, String remedy) {
+    void wrong(SourceText argument, String what, String remedy) {
         problems.add(
                 CompileError.COMMAND,
                 argument.place(places),

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes the programs of Singer taps, Python generators, and command and Python tasks. */
-public record ProgramSources(PythonCheck python) {
+/** Describes the programs of Singer taps, Python generators, and tasks. */
+public record ProgramSources(PythonCheck python, DbtCheck dbt) {
 
     /** A tap and one of its streams. */
     private static final Pattern STREAM = Pattern.compile("([A-Za-z0-9][\\w.+-]{0,63})/[^{}]+");
@@ -44,6 +44,16 @@ public record ProgramSources(PythonCheck python) {
                     python.commands().describe(tag);
                 } else {
                     wrong(uri, "is not a dataset", "write @task(\"command\", run=[…])");
+                }
+            }
+            case "dbt" -> {
+                if (task) {
+                    dbt.describe(tag);
+                } else {
+                    wrong(
+                            uri,
+                            "is not a dataset",
+                            "write @task(\"dbt\", project=\"DIRECTORY\", …)");
                 }
             }
             default -> {

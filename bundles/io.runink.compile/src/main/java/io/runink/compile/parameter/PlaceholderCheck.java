@@ -160,24 +160,27 @@ public final class PlaceholderCheck {
             // A task receives the values of all parameters, and binds them itself.
             taskCode(tag, text);
             if (waits) {
-                references(ParameterSyntax.TEXT, text.text())
-                        .filter(it -> !declared.contains(it.name()))
-                        .forEach(it -> unknown(it, text.place(places, it.start()), false));
+                undeclared(text, false);
             }
         } else if (port
                 || tag.name().equals("assert")
                 || (Set.of("sink", "requires").contains(tag.name()) && key.equals("when"))) {
             expression(text);
         } else if (source && ParameterBinding.OPTIONS.containsKey(key)) {
-            references(ParameterSyntax.TEXT, text.text())
-                    .filter(it -> !declared.contains(it.name()))
-                    .forEach(it -> unknown(it, text.place(places, it.start()), !strict));
+            undeclared(text, !strict);
         } else {
             refuse(text, "'@" + tag.name() + "'");
             if (source && key.equals("query")) {
                 sourceQuery(tag, text);
             }
         }
+    }
+
+    /** Reports the unknown placeholders of a text, as warnings if they can be literal. */
+    public void undeclared(SourceText text, boolean literal) {
+        references(ParameterSyntax.TEXT, text.text())
+                .filter(it -> !declared.contains(it.name()))
+                .forEach(it -> unknown(it, text.place(places, it.start()), literal));
     }
 
     private void taskCode(Tag tag, SourceText text) {

@@ -27,9 +27,9 @@ public sealed interface WorkspaceFile {
 
     /** Reads a file without following links that lead outside the workspace. */
     static WorkspaceFile read(Path workspace, String name) {
-        WorkspaceFile file = load(workspace, name);
+        WorkspaceFile file = load(workspace, name, SIZE_MAX);
         CompilerInputs.require(() -> {
-            WorkspaceFile now = load(workspace, name);
+            WorkspaceFile now = load(workspace, name, SIZE_MAX);
             return (file instanceof Content(byte[] old) && now instanceof Content(byte[] bytes))
                     ? Arrays.equals(old, bytes)
                     : file.equals(now);
@@ -37,7 +37,10 @@ public sealed interface WorkspaceFile {
         return file;
     }
 
-    private static WorkspaceFile load(Path workspace, String name) {
+    /**
+     * Reads a file with another size limit. The caller must record it in {@link CompilerInputs}.
+     */
+    static WorkspaceFile load(Path workspace, String name, int sizeMax) {
         String remedy = "use a relative path inside the workspace";
         try {
             Path path = Path.of(name);
@@ -63,9 +66,9 @@ public sealed interface WorkspaceFile {
                 return confidential;
             }
             try (InputStream in = Files.newInputStream(file)) {
-                byte[] bytes = in.readNBytes(SIZE_MAX + 1);
-                return bytes.length > SIZE_MAX
-                        ? new Refused("is larger than " + SIZE_MAX + " bytes", "reduce its size")
+                byte[] bytes = in.readNBytes(sizeMax + 1);
+                return bytes.length > sizeMax
+                        ? new Refused("is larger than " + sizeMax + " bytes", "reduce its size")
                         : new Content(bytes);
             }
         } catch (InvalidPathException e) {
