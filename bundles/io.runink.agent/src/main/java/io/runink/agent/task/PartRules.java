@@ -3,6 +3,8 @@ package io.runink.agent.task;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.error.Problem;
+import io.runink.api.error.TaskError;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
@@ -11,11 +13,13 @@ import io.runink.api.task.TaskPart;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,7 +100,22 @@ record PartRules(BarnImage image, RunRecord run) {
     }
 
     /** Returns the datasets of triggers, as those spell them, that contain any of these outputs. */
-    List<String> awaited(List<String> outputs) {
+    List<String> triggering(List<String> outputs, Consumer<Problem> warnings) {
+        List<String> uris = new ArrayList<>();
+        for (String uri : awaited(outputs)) {
+            if (closesCycle(uri)) {
+                warnings.accept(
+                        TaskError.NOT_TRIGGERED.problem(
+                                "'" + uri + "' triggers nothing, because it would start a cycle",
+                                "run one deployment of the cycle on a schedule instead"));
+            } else {
+                uris.add(uri);
+            }
+        }
+        return uris;
+    }
+
+    private List<String> awaited(List<String> outputs) {
         return deployments()
                 .flatMap(it -> it.trigger().datasets().stream())
                 .distinct()
@@ -117,7 +136,7 @@ record PartRules(BarnImage image, RunRecord run) {
      * Returns whether a dataset leads back to this run's deployment. The outputs of other
      * deployments are known from their runs, so a new cycle can complete one round.
      */
-    boolean closesCycle(String awaited) {
+    private boolean closesCycle(String awaited) {
         Set<String> reached = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(awaited));
         while (!open.isEmpty()) {

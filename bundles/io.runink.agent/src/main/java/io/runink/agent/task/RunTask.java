@@ -144,18 +144,8 @@ public final class RunTask {
         if (built.isEmpty()) {
             return;
         }
-        PartRules rules = rules();
         List<String> writes = new ArrayList<>(node.values(TaskNode.WRITES));
-        for (String uri : rules.awaited(built)) {
-            if (rules.closesCycle(uri)) {
-                untriggered.add(
-                        TaskError.NOT_TRIGGERED.problem(
-                                "'" + uri + "' triggers nothing, because it would start a cycle",
-                                "run one deployment of the cycle on a schedule instead"));
-            } else {
-                writes.add(uri);
-            }
-        }
+        writes.addAll(rules().triggering(built, untriggered::add));
         state = state.writing(writes);
     }
 

@@ -140,7 +140,7 @@ class Tracer:
         traced: dict[str, set[Origin]] = {}
         try:
             names = self.columns(own) if built else []
-            if getattr(node, "language", "") == "sql" and node.compiled_code:
+            if getattr(node, "compiled_code", None) and node.language == "sql":
                 dialect = DIALECTS.get(self.plan.adapter, self.plan.adapter)
                 query = Query(node.compiled_code, dialect, self.database)
                 inputs = [it for it in dict.fromkeys(inputs + query.tables) if it != own]

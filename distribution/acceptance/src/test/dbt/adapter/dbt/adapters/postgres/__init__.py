@@ -1,0 +1,3 @@
+from .adapter import Plugin
+
+__all__ = ["Plugin"]

@@ -1,0 +1,8 @@
+name: analytics
+version: "1.0.0"
+config-version: 2
+profile: analytics
+models:
+  analytics:
+    +materialized: table
+on-run-end: select raw.gate('hook')

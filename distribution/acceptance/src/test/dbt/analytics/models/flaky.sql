@@ -1,0 +1,1 @@
+select id, raw.gate('flaky') as passed from {{ ref('contacts') }}

@@ -1,0 +1,2 @@
+{{ config(materialized='incremental') }}
+select {{ var('visits') + 1 }} as visits
