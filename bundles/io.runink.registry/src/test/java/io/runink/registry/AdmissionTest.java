@@ -19,6 +19,9 @@ import io.runink.api.herd.Herd;
 import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeOffer;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.api.task.TaskPart;
 import io.runink.json.ContractHash;
 import io.runink.json.Json;
 import io.runink.registry.contract.ContractResponder;
@@ -27,6 +30,7 @@ import io.runink.service.registry.ContractVersion;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.PipelineSource;
 import io.runink.servicekit.testing.Samples;
+import io.runink.support.home.PartFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -445,5 +449,63 @@ final class AdmissionTest {
                 .contains("column 'email' of 'out'", "/in.json", "/public.json");
         bench.admit("alice", copy("phone"), elsewhere);
         bench.admit("alice", copy("phone"), Map.of());
+    }
+
+    @Test
+    void aLabelBindsTheReadersOfATableThatATaskHasDerived() throws IOException {
+        bench.store();
+        bench.register(copy("load", "json://other.json", FIRST, "store://db:1/raw"));
+        TaskPart.Output output =
+                new TaskPart.Output(
+                        "store://db:1/model",
+                        true,
+                        new TreeMap<>(
+                                Map.of("id", List.of(new TaskPart.Origin(0, "email", true)))));
+        String run = "20260101-060000-abcde";
+        TaskPart part =
+                new TaskPart(
+                        "m",
+                        "m",
+                        "model",
+                        false,
+                        TaskPart.Status.FAILED,
+                        0,
+                        null,
+                        List.of("store://db:1/raw"),
+                        output,
+                        "",
+                        run);
+        Files.writeString(
+                PartFile.of(Files.createDirectories(bench.home.resolve("lineage")), run).path(),
+                Json.text(part) + "\n");
+        bench.runs.records.add(
+                new RunRecord(
+                        run,
+                        RegistryFixture.HERD,
+                        "model",
+                        "sha256:00",
+                        List.of(),
+                        Instant.EPOCH,
+                        RunStatus.FAILED,
+                        List.of(),
+                        null));
+
+        bench.register(copy("direct", "store://db:1/raw", FIRST, "json://direct.json"));
+        assertDenied(copy("export", "store://db:1/model", FIRST, "json://export.json"));
+    }
+
+    private static Dag copy(String name, String from, Contract contract, String to) {
+        return new Dag(
+                Dag.FORMAT,
+                name,
+                RegistryFixture.HERD,
+                new TreeMap<>(),
+                List.of(contract),
+                List.of(
+                        new Node.Source("in", from, "Person", true),
+                        new Node.Sink("out", to, "Person")),
+                List.of(new Edge("in", "out", Edge.Kind.ROWS, "Person")),
+                List.of(),
+                new TreeMap<>());
     }
 }

@@ -37,6 +37,7 @@ public record PersonalDataReport(
      * @param rule the mask that the contract of its origin requires; empty for none
      * @param key the name of the mask's secret; empty for none
      * @param of the dataset and column of its origin; empty for a source column
+     * @param assumed whether a task could not trace it. The column {@code *} stands for all
      */
     public record PersonalDataColumn(
             String herd,
@@ -50,7 +51,13 @@ public record PersonalDataReport(
             String key,
             MaskState state,
             String of,
+            boolean assumed,
             @JsonIgnore DatasetName name) {
+
+        /** Describes the state of its values, with any reservation. */
+        public String describe() {
+            return state.text() + (unmarked() ? ", not marked" : "") + (assumed ? ", assumed" : "");
+        }
 
         /** Returns whether it is written unmasked although its contract does not mark it. */
         public boolean unmarked() {

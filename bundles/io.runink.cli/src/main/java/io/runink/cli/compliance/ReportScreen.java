@@ -110,7 +110,7 @@ record ReportScreen(Session session) {
             table.row(
                     shown(it.name()),
                     it.column(),
-                    it.state().text() + (it.unmarked() ? ", not marked" : ""),
+                    it.describe(),
                     orDash(it.rule()),
                     orDash(it.contract()),
                     it.role().text() + " by " + it.pipeline());

@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.dag.Dag;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
@@ -16,6 +17,7 @@ import io.runink.service.provenance.ErasureLog;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.home.ArtifactFiles;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +25,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -58,8 +59,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                                 : runs.find(logged).filter(it -> !files(it).isEmpty()))
                         .filter(it ->
                                 herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL)
-                        .map(it -> Optional.ofNullable(PipelineRun.storedDag(context, it)))
-                        .anyMatch(dag -> dag.isEmpty() || EarlierRuns.personal(dag.get()));
+                        .anyMatch(this::personal);
         return printed
                 ? Map.of(
                         DatasetName.of(directory()).uri(),
@@ -90,6 +90,12 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
         return new Erasure.Deleted("text", directory().toString(), lines);
     }
 
+    /** The messages of a task can quote the rows of the tables that its parts read. */
+    private boolean personal(RunRecord run) {
+        Dag dag = PipelineRun.storedDag(context, run);
+        return dag == null || EarlierRuns.personal(dag) || pipelines.parts().wrote(run);
+    }
+
     private boolean strict(String herd) {
         Herd policy = context.platformBarn().image().herds().get(herd);
         return policy != null && policy.approvesPossibleExposures();
@@ -114,8 +120,11 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
     /** The other files of a run have the server's messages. */
     private List<Path> files(RunRecord run) {
+        List<Path> artifacts =
+                new ArtifactFiles(context.kernel().home().normalize(), run.run()).files();
         return PersonalValues.files(directory().resolve(run.run())).stream()
-                .filter(it -> it.toString().endsWith(".log") && !Files.isSymbolicLink(it))
+                .filter(it -> it.toString().endsWith(".log") || artifacts.contains(it))
+                .filter(it -> !Files.isSymbolicLink(it))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package io.runink.compliance.file;
 
+import io.runink.api.task.TaskPart;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.RecordComponent;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.NonWritableChannelException;
@@ -19,6 +21,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Overwrites words in text files in place. The length of a file does not change, so a process that
@@ -40,6 +44,17 @@ public final class TextRedactor {
     private static final Pattern SEPARATOR = Pattern.compile("\\\\[nrt]|[&?#!]|\\.{2,}");
 
     private static final Pattern PERCENT = Pattern.compile("%(\\p{XDigit}{2})");
+
+    /** The words without which the parts of a task cannot be parsed. */
+    private static final Set<String> PART_SYNTAX =
+            Stream.of(
+                            Stream.of("true", "false", "null"),
+                            Stream.of(TaskPart.Status.values()).map(Enum::name),
+                            Stream.of(TaskPart.class, TaskPart.Output.class, TaskPart.Origin.class)
+                                    .flatMap(it -> Stream.of(it.getRecordComponents()))
+                                    .map(RecordComponent::getName))
+                    .flatMap(it -> it)
+                    .collect(Collectors.toUnmodifiableSet());
 
     /** Limits the memory for a long line. */
     private static final int PART_BYTES = 1 << 20;
@@ -66,9 +81,11 @@ public final class TextRedactor {
      * @param personal tests a word, decoded as Latin-1
      */
     public static int mask(Path file, Predicate<String> personal) throws IOException {
-        boolean json = file.toString().contains(".json");
+        boolean parts = file.toString().endsWith(".parts");
+        boolean json = parts || file.toString().contains(".json");
         int masked = 0;
-        UnaryOperator<String> find = finder(personal);
+        UnaryOperator<String> find =
+                finder(parts ? it -> !PART_SYNTAX.contains(it) && personal.test(it) : personal);
         // One channel reads and writes, because a log may be rotated in between.
         try (FileChannel channel = FileChannel.open(file, access(file));
                 InputStream input = Channels.newInputStream(channel)) {

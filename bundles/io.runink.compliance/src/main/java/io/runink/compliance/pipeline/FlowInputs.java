@@ -10,6 +10,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,7 +65,8 @@ final class FlowInputs {
         }
     }
 
-    private void add(String uri, DatasetName name) {
+    /** Adds the name of a dataset, before any flow is examined. */
+    void add(String uri, DatasetName name) {
         names.computeIfAbsent(uri, _ -> new HashSet<>()).add(name);
     }
 
@@ -117,7 +119,16 @@ final class FlowInputs {
                 .filter(it -> wanted.test(it) && flow.from().contains(by.dataset(context, it)));
     }
 
-    private Set<DatasetName> matching(Predicate<String> uri) {
+    /** Returns the absolute URIs of datasets. */
+    Set<String> uris(Set<DatasetName> datasets) {
+        return names.entrySet().stream()
+                .filter(it -> !Collections.disjoint(datasets, it.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the datasets whose absolute URIs pass a test. */
+    Set<DatasetName> matching(Predicate<String> uri) {
         return names.entrySet().stream()
                 .filter(it -> uri.test(it.getKey()))
                 .flatMap(it -> it.getValue().stream())

@@ -5,6 +5,7 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.DatasetLabel;
+import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.flow.Disclosure;
 import io.runink.servicekit.context.InheritedLabels;
 import io.runink.servicekit.context.ServiceContext;
@@ -18,11 +19,13 @@ import java.util.stream.Stream;
 public final class HerdLabels {
 
     private final ServiceContext context;
+    private final Copies copies;
     private final Map<String, List<DatasetLabel>> byHerd = new HashMap<>();
     private final Map<String, ColumnLabels> byRun = new HashMap<>();
 
     public HerdLabels(ServiceContext context, VisiblePipelines all) {
         this.context = context;
+        this.copies = all.parts().copies();
         for (PipelineRun by : all.list()) {
             byHerd.computeIfAbsent(by.run().herd(), _ -> new ArrayList<>())
                     .addAll(
@@ -56,7 +59,7 @@ public final class HerdLabels {
 
     private InheritedLabels inherited(PipelineRun by) {
         List<DatasetLabel> known = byHerd.getOrDefault(by.run().herd(), List.of());
-        return new InheritedLabels(by.columns(context).flow(), by.datasets(context), known);
+        return new InheritedLabels(by.columns(context).flow(), by.datasets(context), known, copies);
     }
 
     /** Returns the disclosures in the outputs that remain of a run. */

@@ -3,6 +3,7 @@ package io.runink.compliance.pipeline;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
+import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The existing datasets that may have personal data according to lineage, whatever wrote them. They
@@ -33,12 +35,14 @@ public final class PersonalOutputs {
     private final Set<DatasetName> copies = new HashSet<>();
 
     private final FlowInputs inputs;
+    private final Map<String, PartOutputs.Table> ofParts = new TreeMap<>();
 
     /** Follows the personal data of the latest run of each pipeline version. */
     public PersonalOutputs(ServiceContext context, VisiblePipelines all) {
         List<PipelineRun> runs = all.versions();
         this.context = context;
         this.inputs = new FlowInputs(context, runs);
+        all.parts().tables().forEach((uri, table) -> inputs.add(uri, table.name()));
         for (OtherSource it : all.others()) {
             inputs.add(it.by(), it.node());
             personal.add(it.by().dataset(context, it.node()));
@@ -52,7 +56,31 @@ public final class PersonalOutputs {
         while (known != personal.size() + afterTasks.size()) {
             known = personal.size() + afterTasks.size();
             runs.forEach(by -> by.flows().forEach(it -> follow(by, it)));
+            all.parts()
+                    .derivedFrom(inputs.uris(personal))
+                    .forEach(it -> follow(it, all.parts().table(it)));
         }
+        ofParts.values()
+                .forEach(it ->
+                        scope.put(
+                                it.name().uri(),
+                                "the task of '%s' may have copied personal data to it"
+                                        .formatted(it.pipeline())));
+        if (!personal.isEmpty()) {
+            scope.putAll(all.parts().gaps(inputs.uris(personal)));
+        }
+    }
+
+    private void follow(String uri, PartOutputs.Table table) {
+        if (ofParts.put(uri, table) == null) {
+            Set<DatasetName> names = inputs.matching(it -> Copies.mayBe(uri, it));
+            List.of(personal, copies, afterTasks).forEach(it -> it.addAll(names));
+        }
+    }
+
+    /** Returns the tables to which the parts of tasks may have copied personal data. */
+    public List<PartOutputs.Table> ofParts() {
+        return List.copyOf(ofParts.values());
     }
 
     private void follow(PipelineRun by, DataFlow flow) {

@@ -5,6 +5,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -32,12 +34,13 @@ public record VisiblePipelines(
         List<PipelineRun> list,
         List<PipelineRun> earlier,
         List<String> missing,
-        List<OtherSource> others) {
+        List<OtherSource> others,
+        PartOutputs parts) {
 
     /** Describes pipelines that have always had the same sources. */
     public VisiblePipelines(
             List<PipelineRun> list, List<PipelineRun> earlier, List<String> missing) {
-        this(list, earlier, missing, List.of());
+        this(list, earlier, missing, List.of(), new PartOutputs());
     }
 
     /** The latest versions, followed by the earlier ones. */
@@ -90,36 +93,26 @@ public record VisiblePipelines(
     public static VisiblePipelines of(
             ServiceContext context, LineageServices lineage, String herd) {
         PastRuns runs = new PastRuns(context);
-        List<RunRecord> completed =
-                runs.completed().stream()
+        List<RunRecord> latest =
+                runs.latestOfEach().stream()
                         .filter(it -> herd.isEmpty() || it.herd().equals(herd))
                         .toList();
+        List<RunRecord> completed =
+                latest.stream().filter(it -> it.status() == RunStatus.COMPLETED).toList();
         // The Barn lists all runs. Local lineage only has those that ran here or were fetched.
         List<RunRecord> versions = runs.fetchLatest(completed);
         List<DataFlow> known = lineage.queries().get().completed(context.caller()).flows();
-        Map<String, List<DataFlow>> pipelines =
-                known.stream()
-                        .filter(it -> herd.isEmpty() || it.herd().equals(herd))
-                        .collect(Collectors.groupingBy(it -> it.herd() + "/" + it.pipeline()));
-        List<PipelineRun> list = new ArrayList<>();
+        List<RunRecord> partial =
+                runs.find(known.stream().map(DataFlow::run).collect(Collectors.toSet()))
+                        .filter(it -> it.status().ended() && it.status() != RunStatus.COMPLETED)
+                        .toList();
         Set<String> missing = new TreeSet<>();
-        pipelines.forEach((pipeline, flows) -> {
-            String last =
-                    flows.stream()
-                            .max(Comparator.comparing(it -> Objects.toString(it.at(), "")))
-                            .orElseThrow()
-                            .run();
-            RunRecord run = runs.find(last).orElse(null);
-            Dag dag = run == null ? null : PipelineRun.storedDag(context, run);
-            if (run == null || dag == null) {
-                missing.add(pipeline);
-            } else {
-                list.add(new PipelineRun(run, dag, flows));
-            }
-        });
-        list.sort(
-                Comparator.comparing((PipelineRun it) -> it.run().started())
-                        .thenComparing(it -> it.run().run()));
+        List<PipelineRun> list =
+                last(
+                        context,
+                        known.stream().filter(it -> herd.isEmpty() || it.herd().equals(herd)),
+                        partial.stream().map(RunRecord::run).collect(Collectors.toSet()),
+                        missing);
         PipelineVersions others = new PipelineVersions(context, lineage.index(), list, known);
         List<PipelineRun> earlier = new ArrayList<>();
         for (RunRecord run : versions) {
@@ -133,7 +126,40 @@ public record VisiblePipelines(
                 list.stream().map(keys::inherit).toList(),
                 earlier.stream().map(keys::inherit).toList(),
                 List.copyOf(missing),
-                sources);
+                sources,
+                PartOutputs.of(context, herd, latest, partial));
+    }
+
+    /**
+     * Returns the {@link #list}, and adds the other pipelines to {@code missing}.
+     *
+     * @param partial the runs that have published nothing, and have flows only from their parts
+     */
+    private static List<PipelineRun> last(
+            ServiceContext context,
+            Stream<DataFlow> known,
+            Set<String> partial,
+            Set<String> missing) {
+        Map<String, List<DataFlow>> pipelines =
+                known.collect(Collectors.groupingBy(it -> it.herd() + "/" + it.pipeline()));
+        List<PipelineRun> list = new ArrayList<>();
+        pipelines.forEach((pipeline, flows) -> {
+            Optional<DataFlow> last =
+                    flows.stream()
+                            .filter(it -> !partial.contains(it.run()))
+                            .max(Comparator.comparing(it -> Objects.toString(it.at(), "")));
+            RunRecord run = last.flatMap(it -> new PastRuns(context).find(it.run())).orElse(null);
+            Dag dag = run == null ? null : PipelineRun.storedDag(context, run);
+            if (run != null && dag != null) {
+                list.add(new PipelineRun(run, dag, flows));
+            } else if (last.isPresent()) {
+                missing.add(pipeline);
+            }
+        });
+        list.sort(
+                Comparator.comparing((PipelineRun it) -> it.run().started())
+                        .thenComparing(it -> it.run().run()));
+        return list;
     }
 
     /** Returns the subject keys of the datasets, for runs that are not among these. */

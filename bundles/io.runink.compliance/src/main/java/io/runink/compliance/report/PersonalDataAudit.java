@@ -15,6 +15,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.PartOutputs;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -40,7 +41,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Lists personal columns, and checks that they are masked as their contracts require. */
 public record PersonalDataAudit(
@@ -70,7 +73,18 @@ public record PersonalDataAudit(
     /** Lists the personal columns. */
     public PersonalDataReport inventory(String herd) {
         VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
-        List<PersonalDataColumn> columns = describe(PersonalColumn.of(context, all));
+        List<PersonalColumn> declared = PersonalColumn.of(context, all);
+
+        List<PersonalDataColumn> columns =
+                Stream.concat(
+                                describe(declared).stream(),
+                                PartColumns.of(context, all.parts(), declared))
+                        .toList();
+
+        Set<String> missing = new TreeSet<>(all.missing());
+        if (!declared.isEmpty()) {
+            missing.addAll(all.parts().unknown().keySet());
+        }
         List<String> unmarked =
                 columns.stream()
                         .filter(PersonalDataColumn::unmarked)
@@ -81,7 +95,7 @@ public record PersonalDataAudit(
                 "personal",
                 evidence ->
                         new PersonalDataReport(
-                                columns, unmarked, possible(all), all.missing(), evidence));
+                                columns, unmarked, possible(all), List.copyOf(missing), evidence));
     }
 
     private static List<PersonalDataColumn> describe(List<PersonalColumn> columns) {
@@ -99,6 +113,7 @@ public record PersonalDataAudit(
                                 it.key(),
                                 it.masked() ? MaskState.MASKED : MaskState.CLEAR,
                                 it.of(),
+                                false,
                                 it.dataset()))
                 .toList();
     }
@@ -328,15 +343,22 @@ public record PersonalDataAudit(
                                 dataset));
             });
         }
-        for (DataFlow it : new PersonalOutputs(context, all).ofTasks()) {
+        PersonalOutputs outputs = new PersonalOutputs(context, all);
+        String origin = "the personal data that its task can read";
+        for (PartOutputs.Table it : outputs.ofParts()) {
             found.add(
                     new PossibleExposure(
                             it.herd(),
                             it.pipeline(),
-                            it.to().uri(),
+                            it.name().uri(),
                             List.of(),
-                            "the personal data that its task can read",
-                            it.to()));
+                            origin,
+                            it.name()));
+        }
+        for (DataFlow it : outputs.ofTasks()) {
+            found.add(
+                    new PossibleExposure(
+                            it.herd(), it.pipeline(), it.to().uri(), List.of(), origin, it.to()));
         }
         return List.copyOf(found);
     }

@@ -2,11 +2,17 @@ package io.runink.compliance.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.api.task.TaskPart;
+import io.runink.json.Json;
+import io.runink.servicekit.history.ReportedParts;
+import io.runink.support.home.PartFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,5 +82,34 @@ final class ErasedTextTest {
             assertThat(TextRedactor.maskOutput(log, personal::contains)).as(text).isOne();
             assertThat(log).hasContent(other + "2\ts\t" + "*".repeat(text.length()));
         }
+    }
+
+    @Test
+    void partsRemainReadableWhateverTheValuesAre() throws IOException {
+        TaskPart.Output output =
+                new TaskPart.Output(
+                        "db://h:1/b",
+                        false,
+                        new TreeMap<>(Map.of("a", List.of(new TaskPart.Origin(0, "a", false)))));
+        TaskPart part =
+                new TaskPart(
+                        "a",
+                        "Silver",
+                        "model",
+                        false,
+                        TaskPart.Status.PENDING,
+                        12345,
+                        12345L,
+                        List.of("db://h:1/a"),
+                        output,
+                        "",
+                        "");
+        Path file = Files.writeString(PartFile.of(folder, "run").path(), Json.text(part) + "\n");
+
+        assertThat(TextRedactor.mask(file, it -> it.length() >= PersonalValues.LENGTH_MIN))
+                .isEqualTo(2);
+        TaskPart read = ReportedParts.in(folder, "run").getFirst();
+        assertThat(read.name()).isEqualTo("******");
+        assertThat(read.output()).isEqualTo(output);
     }
 }

@@ -6,11 +6,13 @@ import io.runink.api.flow.ColumnFlow;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
+import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.servicekit.context.BoundDatasets;
 import io.runink.servicekit.context.InheritedKeys;
 import io.runink.servicekit.context.InheritedLabels;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.PartCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +52,16 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
                 .forEach(known::add);
         keys.addAll(recorded.keys());
         Dag keyed = new InheritedKeys(keys, List.of()).apply(dag, datasets::pattern);
-        InheritedLabels inherited =
-                new InheritedLabels(ColumnFlow.of(keyed, steps), datasets, known);
+        ColumnFlow flow = ColumnFlow.of(keyed, steps);
+        // A herd without records has no labels that a task could have copied.
+        Copies copies =
+                versions.recorded().stream()
+                        .findFirst()
+                        .filter(_ ->
+                                !known.isEmpty() && InheritedLabels.readsExternal(flow, datasets))
+                        .map(it -> PartCopies.latest(context, it.herd()))
+                        .orElseGet(Copies::new);
+        InheritedLabels inherited = new InheritedLabels(flow, datasets, known, copies);
 
         return new PipelineLabels(
                 inherited.columns(), own.stream().toList(), recorded.unreadable());

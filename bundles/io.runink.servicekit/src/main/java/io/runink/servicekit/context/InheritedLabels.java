@@ -2,16 +2,22 @@ package io.runink.servicekit.context;
 
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
+import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.flow.ColumnFlow;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetLabel;
+import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.lineage.DatasetOverlap;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,16 +26,44 @@ public final class InheritedLabels {
 
     private final ColumnFlow flow;
     private final BoundDatasets datasets;
-    private final List<DatasetLabel> known;
+    private final Set<DatasetLabel> known;
 
     /** Caches the comparisons of URIs, because they may list directories. */
     private final Map<List<String>, Boolean> overlapping = new HashMap<>();
 
+    /** The labels of columns that tasks could not trace. */
+    private final Set<DatasetLabel> assumed = new LinkedHashSet<>();
+
+    /** Extends the known labels to the tables that tasks have built. */
     public InheritedLabels(
-            ColumnFlow flow, BoundDatasets datasets, Collection<DatasetLabel> known) {
+            ColumnFlow flow,
+            BoundDatasets datasets,
+            Collection<DatasetLabel> known,
+            Copies copies) {
         this.flow = flow;
         this.datasets = datasets;
-        this.known = known.stream().distinct().toList();
+        this.known = new LinkedHashSet<>(known);
+        if (readsExternal(flow, datasets)) {
+            for (DatasetLabel label : List.copyOf(this.known)) {
+                copies.of(label.uri(), label.column()).forEach(it -> add(label, it));
+            }
+        }
+    }
+
+    /** Returns whether a pipeline can read a table that a task has built. */
+    public static boolean readsExternal(ColumnFlow flow, BoundDatasets datasets) {
+        return flow.nodes().stream()
+                .filter(it -> it instanceof Node.Source && TaskNode.of(it).isEmpty())
+                .anyMatch(it -> RemoteUri.parse(datasets.pattern(it)).isPresent());
+    }
+
+    private void add(DatasetLabel label, Copies.Copy copy) {
+        DatasetLabel moved = label.at(copy.uri(), copy.column());
+        (copy.assumed() ? assumed : known).add(moved);
+        // As after any unknown code, a column of the same name is taken to have the same values.
+        if (moved.column().equals(Copies.ANY) || moved.column().equals(label.column())) {
+            known.add(label.at(copy.uri(), label.column()));
+        }
     }
 
     /** Returns the labels of the pipeline's columns, including those that it inherits. */
@@ -74,9 +108,16 @@ public final class InheritedLabels {
     private Stream<DatasetLabel> reachable(Node.Source source) {
         String uri = datasets.pattern(source);
         if (DatasetLabel.identified(source, uri)) {
-            return known.stream().filter(it -> mayRename(source, it) && overlaps(uri, it));
+            Set<String> read = DatasetLabel.readers(flow.output(source)).keySet();
+            return Stream.concat(
+                            known.stream().filter(it -> mayRename(source, it)),
+                            assumed.stream()
+                                    .filter(it ->
+                                            it.column().equals(Copies.ANY)
+                                                    || read.contains(it.column())))
+                    .filter(it -> overlaps(uri, it));
         }
-        return known.stream()
+        return Stream.concat(known.stream(), assumed.stream())
                 .filter(it ->
                         DatasetOverlap.queries(source, uri, it.uri(), it.part())
                                 && !ofOwnOutput(it));
@@ -119,6 +160,10 @@ public final class InheritedLabels {
 
     private boolean overlaps(String uri, DatasetLabel label) {
         return overlapping.computeIfAbsent(
-                List.of(uri, label.uri()), _ -> DatasetOverlap.exists(uri, label.uri()));
+                List.of(uri, label.uri()),
+                _ ->
+                        DatasetUri.program(label.uri())
+                                ? Copies.mayBe(label.uri(), uri)
+                                : DatasetOverlap.exists(uri, label.uri()));
     }
 }
