@@ -8,6 +8,8 @@ import io.runink.api.discover.Discovery;
 import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
+import io.runink.preview.dbt.DbtProject;
+import io.runink.preview.dbt.DbtWorkspace;
 import io.runink.preview.scenario.PseudonymSecret;
 import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.CallListener;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -163,6 +166,15 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
     public GeneratedReplication replication(Caller caller, Replication replication) {
         return new ReplicationFiles(local(caller), replication)
                 .write(local(caller.with(CallListener.NONE)));
+    }
+
+    @Override
+    public Optional<GeneratedProject> project(Caller caller, ProjectGeneration generation) {
+        ServiceContext context = local(caller);
+        return DbtProject.at(context, generation.options().source().uri(), generation.variables())
+                .map(it ->
+                        new DbtWorkspace(context, it, generation.options())
+                                .write(missingHerd(caller)));
     }
 
     private ServiceContext local(Caller caller) {

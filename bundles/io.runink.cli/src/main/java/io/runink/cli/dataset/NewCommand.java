@@ -9,11 +9,11 @@ import io.runink.cli.console.Console;
 import io.runink.cli.console.NumberFormatter;
 import io.runink.cli.console.Table;
 import io.runink.service.ServiceError;
-import io.runink.service.preview.DatasetLocation;
 import io.runink.service.preview.PipelineGenerator;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
 import io.runink.service.preview.PipelineGenerator.GeneratedPipeline;
 import io.runink.service.preview.PipelineGenerator.GeneratedPipelines;
+import io.runink.service.preview.PipelineGenerator.GeneratedProject;
 import io.runink.service.preview.PipelineGenerator.GeneratedReplication;
 import io.runink.service.preview.PipelineGenerator.Generation;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public final class NewCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "A file, or a URI such as csv://data/export.txt.")
+            description = "A file, a URI such as csv://data/export.txt, or a dbt project.")
     List<String> files = new ArrayList<>();
 
     @Option(
@@ -96,21 +96,28 @@ public final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        PipelineGenerator generator = session.need(PipelineGenerator.class);
+        var options = replication.request(source.locate(files.getFirst()), notation, mask);
+        var directory = new PipelineGenerator.ProjectGeneration(options, session.environment());
+        GeneratedProject project =
+                files.size() > 1
+                        ? null
+                        : generator.project(session.caller(), directory).orElse(null);
+        if (project != null) {
+            session.console().answer(project, () -> print(project));
+            return 0;
+        }
         if (replication.specified() && (replication.target.isEmpty() || files.size() > 1)) {
             throw ServiceError.WRONG_USAGE.exception(
                     "a replication requires one database and --to",
                     "run 'runi new DATABASE --to TARGET'");
         }
-        PipelineGenerator generator = session.need(PipelineGenerator.class);
         String herd = generator.missingHerd(session.caller()).name();
         if (herd != null && session.selected().isEmpty()) {
             createHerd(herd);
         }
         if (replication.specified()) {
-            DatasetLocation database = source.locate(files.getFirst());
-            GeneratedReplication generated =
-                    generator.replication(
-                            session.caller(), replication.request(database, notation, mask));
+            GeneratedReplication generated = generator.replication(session.caller(), options);
             session.console().answer(generated, () -> print(generated));
             return 0;
         }
@@ -143,6 +150,11 @@ public final class NewCommand implements Callable<Integer> {
         String done =
                 defined ? "Registered" : "Initialized a workspace in this directory and created";
         inside.console().line(done + " herd/" + name + ".herd.");
+    }
+
+    private void print(GeneratedProject project) {
+        print(session.console(), project.files());
+        project.next().forEach(it -> session.console().line("  Next: " + it));
     }
 
     private void print(GeneratedPipeline generated) {

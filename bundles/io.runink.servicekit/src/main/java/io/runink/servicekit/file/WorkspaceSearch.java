@@ -21,6 +21,9 @@ public final class WorkspaceSearch {
     /** The entries that mark another workspace, a Python environment or an excluded directory. */
     private static final List<String> FOREIGN = List.of(".runink", "pyvenv.cfg", ".runiignore");
 
+    /** Other tools install third-party files here, which must not be deployed as scenarios. */
+    private static final Set<String> PACKAGES = Set.of("node_modules", "dbt_packages");
+
     private WorkspaceSearch() {}
 
     /**
@@ -52,7 +55,7 @@ public final class WorkspaceSearch {
                 if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                     found.add(prefix + name);
                 } else if (!GENERATED.contains(prefix + name)
-                        && !name.equals("node_modules")
+                        && !PACKAGES.contains(name)
                         && FOREIGN.stream().noneMatch(it -> Files.exists(entry.resolve(it)))) {
                     search(entry, prefix + name + "/", found);
                 }
