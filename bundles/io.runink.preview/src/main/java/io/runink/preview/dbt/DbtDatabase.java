@@ -177,7 +177,7 @@ final class DbtDatabase {
             login.put(Connection.SECRETS, List.of(secret("password", value.orElse(""))));
         } else {
             notes.add(
-                    "The profile has no password. If one is needed, add 'secrets' to the connection.");
+                    "The profile has no password. If necessary, add 'secrets' to the connection.");
         }
     }
 
