@@ -19,6 +19,12 @@ TRACED = {
 }
 
 HIDDEN = [
+    "select lookup_email(id) x from raw.orders",
+    """select '' x, 1, '' union all
+       select * from (select email from raw.people) p cross join raw.orders""",
+    """with t(a, x, b) as (
+         select * from (select email, id from raw.people) p join raw.orders using (id))
+       select x from t""",
     "select to_jsonb(p) x from raw.people p",
     "select to_jsonb(p.*) x from raw.people p",
     "select 1 as p, p::text x from raw.people p",

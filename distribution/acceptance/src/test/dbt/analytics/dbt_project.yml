@@ -5,4 +5,4 @@ profile: analytics
 models:
   analytics:
     +materialized: table
-on-run-end: select raw.gate('hook')
+on-run-end: "select raw.gate('hook'), 1 / {{ schemas | select('eq', 'mart') | list | length }}"

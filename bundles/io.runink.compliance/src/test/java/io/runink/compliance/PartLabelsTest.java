@@ -172,7 +172,7 @@ final class PartLabelsTest {
                     .append('\n');
         }
         return Files.writeString(
-                PartFile.of(Files.createDirectories(bench.home.resolve("lineage")), run).path(),
+                PartFile.of(Files.createDirectories(bench.home.resolve("lineage")), run).writable(),
                 lines);
     }
 

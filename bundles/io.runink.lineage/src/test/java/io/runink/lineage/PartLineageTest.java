@@ -88,7 +88,7 @@ final class PartLineageTest {
     @Test
     void aRunWithDamagedPartsStillEnds() throws IOException {
         RunReport report = Samples.report(RunStatus.FAILED);
-        Files.writeString(PartFile.of(home, report.run()).path(), "{\n");
+        Files.writeString(PartFile.of(home, report.run()).writable(), "{\n");
         writer(home).ended(Samples.task(), Map.of(), report);
 
         assertThat(new EventFiles(home).lastLine(report.run())).contains("FAIL");

@@ -389,7 +389,10 @@ final class PipelineCatalogTest {
                         raw,
                         "",
                         "");
-        Files.write(bench.home.resolve("lineage/20260101-000001.parts"), List.of(Json.text(load)));
+        Files.write(
+                Files.createDirectories(bench.home.resolve("lineage/parts"))
+                        .resolve("20260101-000001.parts"),
+                List.of(Json.text(load)));
         Function<String, Dataset> table =
                 it -> catalog.dataset(bench.caller(), new CatalogName("", it));
 

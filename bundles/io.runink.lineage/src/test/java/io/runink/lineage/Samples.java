@@ -219,7 +219,7 @@ final class Samples {
                                 "",
                                 run));
         Files.write(
-                PartFile.of(Files.createDirectories(lineage), run).path(),
+                PartFile.of(Files.createDirectories(lineage), run).writable(),
                 parts.map(Json::text).toList());
     }
 

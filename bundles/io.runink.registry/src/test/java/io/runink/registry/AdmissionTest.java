@@ -476,7 +476,7 @@ final class AdmissionTest {
                         "",
                         run);
         Files.writeString(
-                PartFile.of(Files.createDirectories(bench.home.resolve("lineage")), run).path(),
+                PartFile.of(Files.createDirectories(bench.home.resolve("lineage")), run).writable(),
                 Json.text(part) + "\n");
         bench.runs.records.add(
                 new RunRecord(

@@ -4,6 +4,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.RetentionError;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -48,6 +49,9 @@ final class HomeFiles {
     /** Passes on the files one at a time, because there can be millions. */
     void visit(RetainedDirectory kind, Consumer<Stored> each) {
         visit(folder(kind), "", each);
+        if (kind == RetainedDirectory.LINEAGE) {
+            visit(folder(kind).resolve(PartFile.DIRECTORY), PartFile.DIRECTORY, each);
+        }
         if (kind == RetainedDirectory.LOGS) {
             runOutputs().forEach(it -> visit(it, "runs/" + it.getFileName() + "/", each));
         }
@@ -109,7 +113,8 @@ final class HomeFiles {
                 if (Files.getLastModifiedTime(path).toInstant().equals(file.changed())
                         && Files.deleteIfExists(path)) {
                     deleted++;
-                    if (folder(kind).relativize(path).getNameCount() > 1) {
+                    if (kind == RetainedDirectory.LOGS
+                            && folder(kind).relativize(path).getNameCount() > 1) {
                         // This fails until the last file of the run has been deleted.
                         boolean _ = path.resolveSibling("").toFile().delete();
                     }

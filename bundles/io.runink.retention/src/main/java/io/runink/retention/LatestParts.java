@@ -1,28 +1,22 @@
 package io.runink.retention;
 
 import io.runink.api.error.RuninkException;
-import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.EndedRun;
 import io.runink.servicekit.history.RunGroup;
+import io.runink.support.home.PartFile;
 import java.io.UncheckedIOException;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the files with the parts of each pipeline's last completed and last failed run. Without
- * them, its datasets would be unknown, and their readers would appear current. Not thread-safe.
+ * Selects the files with the parts of the last completed and last failed run of each version and
+ * partition of a pipeline. Without them, its datasets would be unknown, and their readers would
+ * appear current. Not thread-safe.
  */
 final class LatestParts {
-    private static final String ENDING = ".parts";
 
     private final Supplier<Collection<RunGroup>> groups;
     private @Nullable Predicate<String> names;
@@ -33,7 +27,7 @@ final class LatestParts {
     }
 
     boolean contains(String name) {
-        if (!name.endsWith(ENDING)) {
+        if (!name.endsWith(PartFile.ENDING)) {
             return false;
         }
         if (names == null) {
@@ -48,29 +42,9 @@ final class LatestParts {
     }
 
     private Set<String> latest() {
-        record Run(String partition, EndedRun ended) {}
-        BinaryOperator<Run> later =
-                BinaryOperator.maxBy(
-                        Comparator.comparing(Run::partition)
-                                .thenComparing(Run::ended, EndedRun.BY_END));
-        Map<List<Object>, Run> latest = new HashMap<>();
-        for (RunGroup group : groups.get()) {
-            RunDefinition it = group.definition();
-            for (EndedRun run : group.runs().toList()) {
-                List<Object> key =
-                        List.of(
-                                it.herd(),
-                                it.deployment(),
-                                it.scenario(),
-                                it.workspace(),
-                                it.bindings().parameters(),
-                                it.partition().isEmpty(),
-                                run.error().isEmpty());
-                latest.merge(key, new Run(it.partition(), run), later);
-            }
-        }
-        return latest.values().stream()
-                .map(it -> it.ended().run() + ENDING)
+        return groups.get().stream()
+                .flatMap(RunGroup::runs)
+                .map(it -> PartFile.DIRECTORY + it.run() + PartFile.ENDING)
                 .collect(Collectors.toSet());
     }
 }

@@ -37,7 +37,7 @@ record Owners(IndexedCatalog catalog) {
         }
     }
 
-    private static final Pattern AROUND_ID = Pattern.compile("^runs/|[./].*");
+    private static final Pattern AROUND_ID = Pattern.compile("^(runs|parts)/|[./].*");
 
     /** Divides the files of a directory by owner. */
     Collection<List<Stored>> of(RetainedDirectory kind, List<Stored> files) {

@@ -11,6 +11,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.workflow.Workflow;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +36,7 @@ enum RetainedDirectory {
     LINEAGE(FileKind.LINEAGE) {
         @Override
         Predicate<String> needed(BarnImage image) {
-            return name -> open(image, name);
+            return name -> open(image, name.replace(PartFile.DIRECTORY, ""));
         }
     },
 

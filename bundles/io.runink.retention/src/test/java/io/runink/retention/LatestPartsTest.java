@@ -43,7 +43,7 @@ final class LatestPartsTest {
     }
 
     @Test
-    void retainsTheLastCompletedAndTheLastFailedRunOfTheLatestPartition() {
+    void retainsTheLastCompletedAndTheLastFailedRunOfEachDefinition() {
         List<RunGroup> groups =
                 List.of(
                         group(1, "2026-02", ""),
@@ -52,8 +52,8 @@ final class LatestPartsTest {
                         group(4, "2026-01", ""));
         LatestParts latest = new LatestParts(() -> groups);
 
-        assertThat(List.of("r1.parts", "r2.parts", "r2.jsonl", "r3.parts", "r4.parts"))
-                .filteredOn(latest::contains)
-                .containsExactly("r2.parts", "r3.parts");
+        assertThat(List.of("r1.parts", "r2.jsonl", "r3.parts", "r4.parts", "r5.parts"))
+                .filteredOn(it -> latest.contains("parts/" + it))
+                .containsExactly("r1.parts", "r3.parts", "r4.parts");
     }
 }

@@ -26,7 +26,6 @@ final class DbtIT {
     private static final Path CHECKOUT = Path.of(System.getProperty("runink.checkout"));
     private static final Path FILES = CHECKOUT.resolve("distribution/acceptance/src/test/dbt");
     private static final String EMAIL = "private@example.org";
-    private static final LocalDate FIRST = LocalDate.now(ZoneOffset.UTC).minusDays(3);
 
     /**
      * Fails with a row value in its message, or waits, as the table {@code raw.gates} specifies.
@@ -47,9 +46,11 @@ final class DbtIT {
     private static TestHerd herd;
     private static Runi runi;
     private static String runtime;
+    private static LocalDate firstDay;
 
     @BeforeAll
     static void load() throws Exception {
+        firstDay = LocalDate.now(ZoneOffset.UTC).minusDays(3);
         server = PostgresServer.shared();
         server.execute(
                 "CREATE SCHEMA raw",
@@ -129,7 +130,7 @@ final class DbtIT {
                   @task("dbt", "analytics/", on="postgres://{warehouse}/", schema="mart",
                         runtime="dbt", vars=["visits=1", "first=%s"], files=["adapter/"], %s)
                 """
-                        .formatted(scenario, FIRST, options));
+                        .formatted(scenario, firstDay, options));
         return runi.run("run", "--scenario", scenario + ".dsl", "--env", "dev", "--json");
     }
 
@@ -155,7 +156,7 @@ final class DbtIT {
 
     @Test
     void retriesBuildOnlyWhatIsUnfinishedAndLabelsFollowTheColumns() throws Exception {
-        server.execute("INSERT INTO raw.gates VALUES ('flaky'), ('" + FIRST.plusDays(1) + "')");
+        server.execute("INSERT INTO raw.gates VALUES ('flaky'), ('" + firstDay.plusDays(1) + "')");
         Runi.Result first = run("Model", "env=[\"PYTHONPATH=adapter\"]");
         assertFailuresAreReported(first);
         assertLabelsFollowTheColumns();
@@ -205,9 +206,13 @@ final class DbtIT {
                 .containsOnly("succeeded");
         assertThat(server.query("TABLE mart.visits")).containsExactly("2");
         assertThat(server.query("TABLE mart.totals")).containsExactly("1");
-        assertThat(server.query("SELECT day FROM mart.daily"))
+        assertThat(
+                        server.query(
+                                "SELECT day FROM mart.daily WHERE day < '"
+                                        + firstDay.plusDays(3)
+                                        + "'"))
                 .doesNotHaveDuplicates()
-                .contains(FIRST.plusDays(1).toString());
+                .contains(firstDay.plusDays(1).toString());
         assertLabelsFollowTheColumns();
         assertThat(execute("diff", "-r", FILES + "/analytics", "analytics")).isEmpty();
     }
@@ -236,8 +241,8 @@ final class DbtIT {
                 .contains(EMAIL);
         assertThat(runi.run("runs", "artifacts", run, "manifest.json").exits(0).json().toString())
                 .doesNotContain(PostgresServer.PASSWORD);
-        for (String ending : List.of(".parts", ".jsonl")) {
-            assertThat(Files.readString(runi.home().resolve("lineage/" + run + ending)))
+        for (String name : List.of("parts/" + run + ".parts", run + ".jsonl")) {
+            assertThat(Files.readString(runi.home().resolve("lineage/" + name)))
                     .doesNotContain(EMAIL);
         }
     }

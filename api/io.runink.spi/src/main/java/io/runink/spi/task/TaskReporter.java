@@ -29,7 +29,10 @@ public interface TaskReporter {
      */
     Map<String, TaskPart.Progress> earlier();
 
-    /** Adds a part, or replaces the one with its ID. Report a part before it writes anything. */
+    /**
+     * Adds a part, or replaces the one with its ID. The parts that {@link TaskConnector#task}
+     * reports are durable before the task runs. A crash can lose later reports.
+     */
     void part(TaskPart part) throws IOException;
 
     /**

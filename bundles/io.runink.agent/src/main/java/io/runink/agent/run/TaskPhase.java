@@ -1,6 +1,7 @@
 package io.runink.agent.run;
 
 import io.runink.agent.commit.Cancellations;
+import io.runink.agent.depot.RunReplica;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.report.Reports;
 import io.runink.agent.slice.RunningSlice;
@@ -29,6 +30,7 @@ final class TaskPhase {
 
     private final @Nullable RunTask task;
     private @Nullable PartLog parts;
+    private @Nullable RunReplica replica;
     private boolean called;
 
     TaskPhase(@Nullable RunTask task) {
@@ -43,7 +45,8 @@ final class TaskPhase {
     /** Returns the problems of a run that needs no slice; empty if it needs slices. */
     Optional<List<Problem>> withoutSlices(RunContext context, List<Problem> warnings) {
         try {
-            parts = task == null ? null : task.parts(context.home(), context.services().replica());
+            replica = context.services().replica();
+            parts = task == null ? null : task.parts(context.home(), replica);
             return task == null || task.prepare(warnings)
                     ? Optional.empty()
                     : Optional.of(List.of());
@@ -112,9 +115,7 @@ final class TaskPhase {
                     processes
                             .sliceOf(task.node())
                             .flatMap(RunningSlice::step)
-                            .filter(it ->
-                                    it.phase() != Phase.BEGUN
-                                            && it.phase() != Phase.BEGUN_REPEATABLE);
+                            .filter(it -> !begins(it));
             if (step.isPresent()) {
                 record(task, step.get());
             }
@@ -134,6 +135,13 @@ final class TaskPhase {
             parts.check();
             running.announce(parts);
         }
+        if (parts != null && replica != null && begins(step)) {
+            running.secure(parts, replica);
+        }
         running.record(step);
+    }
+
+    private static boolean begins(TaskStep step) {
+        return step.phase() == Phase.BEGUN || step.phase() == Phase.BEGUN_REPEATABLE;
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -96,8 +97,12 @@ public final class PartLog {
             parts.compute(
                     part.id(), (_, _) -> part.status() == TaskPart.Status.REMOVED ? null : part);
             try {
-                Files.createDirectories(lineage);
-                Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+
+                Files.write(
+                        new PartFile(file).writable(),
+                        line,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
                 publishSoon();
             } catch (IOException e) {
                 unwritable(e);
@@ -153,6 +158,16 @@ public final class PartLog {
         }
     }
 
+    /** Syncs the file, and returns it unless there are no parts. */
+    synchronized Optional<Path> sync() {
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        rewrite();
+        check();
+        return Optional.of(file);
+    }
+
     /** Throws if a part has been lost. */
     public void check() {
         if (!failure.isEmpty()) {
@@ -194,7 +209,7 @@ public final class PartLog {
     private void rewrite() {
         try {
             AtomicFiles.writePrivate(
-                    file,
+                    new PartFile(file).writable(),
                     parts.values().stream()
                             .map(PartLog::line)
                             .collect(Collectors.joining())

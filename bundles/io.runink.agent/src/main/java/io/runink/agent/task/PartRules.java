@@ -51,7 +51,7 @@ record PartRules(BarnImage image, RunRecord run) {
                         .orElse(earlier.started());
         Set<String> changed =
                 image.runs().values().stream()
-                        .filter(it -> it.status().ended() && until(it).isAfter(since))
+                        .filter(it -> !it.status().ended() || until(it).isAfter(since))
                         .filter(it -> !image.taskKey(it.run()).equals(image.taskKey(attempt)))
                         .flatMap(it ->
                                 Stream.concat(

@@ -134,6 +134,14 @@ public final class RunTask {
         return log;
     }
 
+    /** Makes the planned parts durable, so that no crash can hide a dataset that they write. */
+    public void secure(PartLog parts, RunReplica replica) throws InterruptedException {
+        Optional<Path> file = parts.sync();
+        if (file.isPresent()) {
+            replica.publish(List.of(file.get()), assignment);
+        }
+    }
+
     private PartRules rules() {
         return new PartRules(new RetryingBarn(barn).image(), run);
     }

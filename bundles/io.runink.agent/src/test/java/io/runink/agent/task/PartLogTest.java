@@ -86,7 +86,8 @@ final class PartLogTest {
         log.add(part.with(Status.RUNNING));
         log.add(part);
         log.add(part("b", DB + "in", DB + "b").with(Status.REMOVED));
-        Files.writeString(home.resolve("lineage/r1.parts"), "{\"id\":", StandardOpenOption.APPEND);
+        Files.writeString(
+                home.resolve("lineage/parts/r1.parts"), "{\"id\":", StandardOpenOption.APPEND);
 
         assertThat(log.stored("r1"))
                 .extracting(it -> it.run() + " " + it.status())

@@ -1,6 +1,7 @@
 package io.runink.compliance.file;
 
 import io.runink.api.task.TaskPart;
+import io.runink.support.home.PartFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
@@ -81,7 +82,7 @@ public final class TextRedactor {
      * @param personal tests a word, decoded as Latin-1
      */
     public static int mask(Path file, Predicate<String> personal) throws IOException {
-        boolean parts = file.toString().endsWith(".parts");
+        boolean parts = file.toString().endsWith(PartFile.ENDING);
         boolean json = parts || file.toString().contains(".json");
         int masked = 0;
         UnaryOperator<String> find =

@@ -104,7 +104,8 @@ final class ErasedTextTest {
                         output,
                         "",
                         "");
-        Path file = Files.writeString(PartFile.of(folder, "run").path(), Json.text(part) + "\n");
+        Path file =
+                Files.writeString(PartFile.of(folder, "run").writable(), Json.text(part) + "\n");
 
         assertThat(TextRedactor.mask(file, it -> it.length() >= PersonalValues.LENGTH_MIN))
                 .isEqualTo(2);

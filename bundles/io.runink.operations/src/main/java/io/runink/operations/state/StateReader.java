@@ -19,6 +19,7 @@ import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.RunGroup;
 import io.runink.servicekit.history.WriteEffect;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +149,7 @@ public final class StateReader {
         JobParts.addTo(
                 jobs,
                 run -> {
-                    String name = run + ".parts";
+                    String name = run + PartFile.ENDING;
                     if (missing.stream().anyMatch(it -> it.endsWith(name))) {
                         context.files().require(FileKind.LINEAGE, name);
                     }

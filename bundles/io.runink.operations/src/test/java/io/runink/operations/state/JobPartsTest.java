@@ -168,7 +168,8 @@ final class JobPartsTest {
 
     @Test
     void aJobWithDamagedPartsIsNotCurrent(@TempDir Path lineage) throws IOException {
-        Files.writeString(lineage.resolve("r1.parts"), "{\n");
+        Files.writeString(
+                Files.createDirectories(lineage.resolve("parts")).resolve("r1.parts"), "{\n");
         parts.put("r1", new PartDatasets.Cache().in(lineage, "r1"));
         assertThat(states().values())
                 .extracting(JobState::reason)

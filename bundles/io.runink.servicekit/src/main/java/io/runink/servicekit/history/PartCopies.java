@@ -7,6 +7,7 @@ import io.runink.api.task.TaskPart;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
 
 /** Passes what the parts of runs have written to the column-flow analysis. Not thread-safe. */
 public final class PartCopies {
-    private static final String ENDING = ".parts";
 
     /** An erasure overwrites a word with at least five asterisks. */
     private static final String ERASED = "*****";
@@ -37,10 +37,15 @@ public final class PartCopies {
 
     /** Returns the IDs of the runs, in all herds, whose parts this home has. */
     public static Set<String> stored(ServiceContext context) {
-        return Stream.ofNullable(FileKind.LINEAGE.in(context.kernel().home()).toFile().list())
+        return Stream.ofNullable(
+                        FileKind.LINEAGE
+                                .in(context.kernel().home())
+                                .resolve(PartFile.DIRECTORY)
+                                .toFile()
+                                .list())
                 .flatMap(Stream::of)
-                .filter(it -> it.endsWith(ENDING))
-                .map(it -> it.substring(0, it.length() - ENDING.length()))
+                .filter(it -> it.endsWith(PartFile.ENDING))
+                .map(it -> it.substring(0, it.length() - PartFile.ENDING.length()))
                 .collect(Collectors.toSet());
     }
 

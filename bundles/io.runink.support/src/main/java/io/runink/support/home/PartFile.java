@@ -17,9 +17,20 @@ import java.util.function.BiFunction;
  */
 public record PartFile(Path path) {
 
+    /** A subdirectory, so that listing the parts does not list the lineage of every run. */
+    public static final String DIRECTORY = "parts/";
+
+    public static final String ENDING = ".parts";
+
     /** Returns the file of a run in the lineage directory. */
     public static PartFile of(Path lineage, String run) {
-        return new PartFile(lineage.resolve(run + ".parts"));
+        return new PartFile(lineage.resolve(DIRECTORY + run + ENDING));
+    }
+
+    /** Creates the directory, and returns the path. */
+    public Path writable() throws IOException {
+        Files.createDirectories(path.resolveSibling(""));
+        return path;
     }
 
     /**

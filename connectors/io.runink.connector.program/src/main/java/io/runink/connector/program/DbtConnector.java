@@ -4,6 +4,7 @@ import io.runink.spi.connector.ConnectorPlugin;
 import io.runink.spi.task.Task;
 import io.runink.spi.task.TaskConnector;
 import io.runink.spi.task.TaskContext;
+import java.io.IOException;
 
 /** Connector for the {@code dbt} task. It has no datasets. */
 @ConnectorPlugin(
@@ -41,7 +42,7 @@ public final class DbtConnector implements TaskConnector {
     }
 
     @Override
-    public Task task(TaskContext context) {
-        return new DbtTask(context);
+    public Task task(TaskContext context) throws IOException {
+        return new DbtTask(context).prepare();
     }
 }

@@ -32,8 +32,7 @@ enum DbtEnd {
         return switch (this) {
             case SUCCEEDED, FAILED ->
                     ProgramError.DBT_FAILED.problem(
-                            failures(detail, parts),
-                            LOGS + "; a retry omits the models that are built");
+                            failures(detail, parts), LOGS + ", and then retry the run");
             case NO_MODULE ->
                     ProgramError.DBT_RUNTIME.problem(
                             "dbt is not installed: Python has no module '" + detail + "'",

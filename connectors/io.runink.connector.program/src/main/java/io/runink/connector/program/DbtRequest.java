@@ -101,11 +101,18 @@ record DbtRequest(TaskContext context) {
      * Returns the beginning of the URIs of the tables; empty if only the profile has the address.
      */
     private String server() {
-        return DatasetUri.connection(option("on", ""))
-                .map(it -> Program.pairs(values(Program.BOUND)).get(it + ".url"))
-                .flatMap(RemoteUri::parse)
+        String on = option("on", "");
+        String name = DatasetUri.connection(on).orElse("");
+        if (name.isEmpty()) {
+            return "";
+        }
+        return RemoteUri.parse(Program.pairs(values(Program.BOUND)).getOrDefault(name + ".url", ""))
+                .filter(it -> on.startsWith(it.scheme() + "://"))
                 .map(it -> it.scheme() + "://" + it.endpoint())
-                .orElse("");
+                .orElseThrow(() ->
+                        ProgramError.OPTION.exception(
+                                "'" + on + "' does not match the scheme of its connection",
+                                "correct 'on', or the address in the environment file"));
     }
 
     private String option(String key, String fallback) {

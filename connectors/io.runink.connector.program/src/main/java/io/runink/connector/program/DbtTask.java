@@ -1,5 +1,6 @@
 package io.runink.connector.program;
 
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
 import io.runink.api.task.TaskPart.Status;
@@ -28,6 +29,7 @@ final class DbtTask implements Task {
     /** A line of the driver. The text belongs to the artifact or the end. */
     private record Message(
             @Nullable Long pid,
+            @Nullable Boolean planned,
             @Nullable Boolean began,
             @Nullable TaskPart part,
             @Nullable String removed,
@@ -46,6 +48,8 @@ final class DbtTask implements Task {
     private final Map<String, Status> statuses = new HashMap<>();
 
     private volatile long pid;
+    private boolean planned;
+    private @Nullable Problem refusal;
     private boolean began;
     private DbtEnd end = DbtEnd.FAILED;
     private String detail = "";
@@ -57,29 +61,45 @@ final class DbtTask implements Task {
         context.reporter().earlier().forEach((id, it) -> statuses.put(id, it.status()));
     }
 
-    /** Hooks and incremental models can append the same rows twice. */
-    @Override
-    public Safety safety() {
-        return Safety.ONCE;
-    }
-
-    @Override
-    public TaskResult run() throws IOException {
+    /** Lets dbt parse the project and report the selected nodes, after which the driver waits. */
+    DbtTask prepare() throws IOException {
         try {
             String request = shell.file("request.json", new DbtRequest(context).json());
             for (String module : MODULES) {
                 var _ = supply(module);
             }
             shell.start(ProgramShell.PROGRAM + " -u " + supply(DRIVER) + " " + request);
-            while (shell.next()) {
-                if (!shell.lines().blank()) {
+            while (!planned && shell.next()) {
+                accept(shell.lines().text());
+            }
+        } catch (RuninkException e) {
+            refusal = e.problems().getFirst();
+        }
+        return this;
+    }
+
+    /** Hooks and incremental models can append the same rows twice. */
+    @Override
+    public Safety safety() {
+        return planned ? Safety.ONCE : Safety.NO_EFFECT;
+    }
+
+    @Override
+    public TaskResult run() throws IOException {
+        try {
+            if (planned) {
+                shell.signal("USR1", pid);
+                while (shell.next()) {
                     accept(shell.lines().text());
                 }
             }
             settle();
+            if (refusal != null) {
+                return new TaskResult.Failed(refusal, false);
+            }
             shell.requireSuccess("dbt");
         } catch (RuninkException e) {
-            return new TaskResult.Failed(e.problems().getFirst(), began);
+            return new TaskResult.Failed(e.problems().getFirst(), planned);
         }
         DbtEnd.warning(parts.values()).ifPresent(context.source().columns()::warn);
         // dbt has reported success after a partial one (dbt-labs/dbt-core#11114).
@@ -98,6 +118,9 @@ final class DbtTask implements Task {
     }
 
     private void accept(String line) throws IOException {
+        if (line.isBlank()) {
+            return;
+        }
         // Python's site customization can print before the driver takes over the output.
         if (pid == 0 && !line.startsWith("{\"pid\"")) {
             context.log().accept(line);
@@ -105,6 +128,7 @@ final class DbtTask implements Task {
         }
         Message message = parse(line);
         pid = Objects.requireNonNullElse(message.pid(), pid);
+        planned |= message.planned() != null;
         began |= message.began() != null;
         if (message.part() != null) {
             report(message.part());
@@ -146,8 +170,7 @@ final class DbtTask implements Task {
     private void report(TaskPart part) throws IOException {
         began |= part.status() == Status.RUNNING;
         secrets.longFoundIn(Json.text(part))
-                .ifPresent(name -> { // The driver does not wait for its reports to be accepted.
-                    began = true;
+                .ifPresent(name -> {
                     throw ProgramError.DBT_PROJECT.exception(
                             "the name of a dbt node, table or server contains the secret '"
                                     + name
@@ -175,7 +198,7 @@ final class DbtTask implements Task {
     @Override
     public void cancel() {
         if (pid > 0) {
-            shell.interrupt(pid);
+            shell.signal("INT", pid);
         }
     }
 

@@ -88,9 +88,9 @@ final class ProgramShell implements AutoCloseable {
         send();
     }
 
-    /** Sends SIGINT to a process in the sandbox. Any thread may call this. */
-    void interrupt(long pid) {
-        write("kill -INT " + pid + " 2>/dev/null\n");
+    /** Sends a signal to a process in the sandbox. Any thread may call this. */
+    void signal(String name, long pid) {
+        write("kill -" + name + " " + pid + " 2>/dev/null\n");
     }
 
     private void send() {

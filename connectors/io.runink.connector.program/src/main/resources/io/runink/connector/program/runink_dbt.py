@@ -37,10 +37,12 @@ class Channel:
             self.stream.flush()
 
     def artifact(self, name: str, text: str) -> None:
+        if any(len(it) >= CHUNK_CHARS for it in text.split("\n")):
+            print(f"Artifact '{name}' is not retained: a line is too long.", file=sys.stderr)
+            return
         start = 0
         while start < len(text):
-            limit = start + CHUNK_CHARS
-            end = text.rfind("\n", start, limit) + 1 or limit
+            end = text.rfind("\n", start, start + CHUNK_CHARS) + 1 or len(text)
             self.send(artifact=name, text=text[start:end])
             start = end
 
@@ -63,8 +65,12 @@ def write_profile(request: dict[str, Any], directory: Path) -> list[str]:
         "schema": request["schema"],
         "threads": 4,
     }
-    file.write_text(json.dumps({"runink": {"target": target, "outputs": {target: output}}}))
-    return ["--profile=runink"]
+    # Macros can read the name as target.profile_name.
+    project = Path(request["project"], "dbt_project.yml").read_text(encoding="utf-8")
+    named = re.search(r"""(?m)^profile: *['"]?([\w.-]+)""", project)
+    name = named[1] if named else "runink"
+    file.write_text(json.dumps({name: {"target": target, "outputs": {target: output}}}))
+    return [f"--profile={name}"]
 
 
 def unsupported() -> tuple[str, str] | None:
@@ -124,7 +130,6 @@ def run(request: dict[str, Any], channel: Channel, memory: Path, scratch: Path) 
         return refusal(result.exception)
     if not attempt.plan.selected:
         return "EMPTY", ""
-    attempt.conclude()
     retain(channel, scratch, attempt.executed.values())
     if result.success:
         return "SUCCEEDED", ""
@@ -136,6 +141,7 @@ def main() -> None:
     channel = Channel()
     # A shell starts a background job with this signal ignored. dbt cancels its queries on it.
     signal.signal(signal.SIGINT, signal.default_int_handler)
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
     channel.send(pid=os.getpid())
     os.environ.update(DO_NOT_TRACK="1", DBT_SEND_ANONYMOUS_USAGE_STATS="false")
     with tempfile.TemporaryDirectory(dir=os.environ.get("RUNI_SCRATCH")) as scratch:

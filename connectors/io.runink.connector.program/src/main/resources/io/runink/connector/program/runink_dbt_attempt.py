@@ -3,14 +3,17 @@
 It wraps methods of dbt's task, because the public interfaces cannot do this (ADR 62).
 """
 
-import importlib.util
 import json
+import signal
+import sys
+import traceback
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timezone
 from typing import Any
 
 from dbt.adapters.factory import get_adapter
-from dbt.artifacts.schemas.batch_results import BatchResults
+from dbt.artifacts.schemas.results import RunStatus
+from dbt.artifacts.schemas.run import RunResult
 from dbt.graph import GraphQueue
 from dbt.task.runnable import GraphRunnableTask
 from runink_dbt_plan import Plan, writes
@@ -25,16 +28,14 @@ def wrap(owner: Any, name: str, wrapper: Callable[..., Any]) -> None:
     setattr(owner, name, lambda *values, **named: wrapper(original, *values, **named))
 
 
-def as_text(batches: Any) -> list[list[str]]:
-    return [[time.isoformat() for time in it] for it in batches]
-
-
 class Attempt:
     def __init__(self, request: dict[str, Any], send: Callable[..., None]) -> None:
         self.request = request
         self.send = send
+        self.started = datetime.now(timezone.utc)
         self.task: Any = None
         self.plan: Any = None
+        self.tracer: Any = None
         self.parts: dict[str, dict[str, Any]] = {}
         self.states: dict[str, dict[str, Any]] = {}
         self.executed: dict[str, Any] = {}
@@ -46,6 +47,7 @@ class Attempt:
         wrap(task, "safe_run_hooks", self.run_hooks)
         wrap(task, "call_runner", self.run_node)
         wrap(task, "execute_with_hooks", self.execute)
+        wrap(task, "after_run", self.after_run)
         original(task)
         if not self.parts:
             # Without nodes, dbt omits the hooks, which must be what the last attempt left undone.
@@ -75,18 +77,27 @@ class Attempt:
         return GraphQueue(task.graph.get_subset_graph(remaining).graph, task.manifest, remaining)
 
     def resume_batches(self, name: str, new_inputs: bool) -> None:
+        """Retains where an unfinished microbatch model began, and the batches that still hold."""
+        valid = self.plan.status(name) == "FAILED" and self.plan.unchanged(name) and not new_inputs
+        for key, value in self.plan.state(name).items():
+            if key == "since" or (key == "done" and valid):
+                self.states[name][key] = value
+
+    def batches(self, runner: Any, planned: dict[int, Any]) -> dict[int, Any]:
         """Once its table exists, a microbatch model would otherwise omit all but recent batches."""
-        state, node = self.plan.state(name), self.plan.nodes[name]
-        refreshed = getattr(node.config, "full_refresh", None)
-        if refreshed is None:
-            refreshed = "--full-refresh" in self.request["arguments"]
-        if "batches" not in state or refreshed:
-            return
-        batches = self.states[name]["batches"] = state["batches"]
-        if self.plan.status(name) == "FAILED" and self.plan.unchanged(name) and not new_inputs:
-            batches = state.get("failed") or batches
-        failed = [tuple(map(datetime.fromisoformat, it)) for it in batches]
-        node.previous_batch_results = BatchResults(failed=failed)
+        name, batches = runner.node.unique_id, list(planned.values())
+        state = self.states[name]
+        builder = runner.get_microbatch_builder(runner.node)
+        if batches and "since" in state and builder.is_incremental:
+            since = min(datetime.fromisoformat(state["since"]), batches[0][0])
+            start = builder.truncate_timestamp(since, runner.node.config.batch_size)
+            every = builder.build_batches(start, batches[-1][1])
+            done = set(state.get("done", []))
+            return dict(enumerate(it for it in every if it[0].isoformat() not in done))
+        if batches:
+            state.update(since=batches[0][0].isoformat(), done=[])
+            self.report(name)
+        return planned
 
     def report(self, name: str, **changes: Any) -> None:
         self.parts[name].update(changes, state=json.dumps(self.states.get(name, {})))
@@ -94,65 +105,83 @@ class Attempt:
 
     def run_hooks(self, original: Callable[..., Any], *values: Any, **named: Any) -> Any:
         self.send(began=True)
-        return original(*values, **named)
-
-    def run_node(self, original: Callable[..., Any], runner: Any) -> Any:
-        name = runner.node.unique_id
-        if name not in self.parts:
-            return original(runner)
-        if hasattr(runner, "batch_idx"):
-            if "batches" not in self.states[name]:
-                self.states[name]["batches"] = as_text(runner.batches.values())
-                self.report(name)
-            self.executed[name] = runner.node
-            return original(runner)
-        if not runner.skip:
-            self.executed[name] = runner.node
-            self.report(name, status="RUNNING")
-        result = original(runner)
-        self.finish(name, result)
-        return result
-
-    def finish(self, name: str, result: Any) -> None:
-        status = STATUSES.get(str(result.status), "FAILED")
-        batches = getattr(result, "batch_results", None)
-        if batches and status == "SUCCEEDED":
-            self.states[name].pop("batches", None)
-        elif batches:
-            self.states[name]["failed"] = as_text(sorted(batches.failed))
-        check = self.parts[name]["check"]
-        rows = result.failures if check else result.adapter_response.get("rows_affected")
-        self.report(
-            name,
-            status=status,
-            millis=round(result.execution_time * 1000),
-            rows=None if rows is None or rows < 0 else int(rows),
-        )
-
-    def execute(self, original: Callable[..., Any], selected: Any) -> Any:
-        result = original(selected)
-        if importlib.util.find_spec("sqlglot"):
-            self.trace()
-        return result
-
-    def trace(self) -> None:
-        from runink_dbt_columns import Tracer
-
-        adapter = get_adapter(self.task.config)
-        tracer = Tracer(adapter, self.plan, self.task.config.credentials.database or "")
-        with adapter.connection_named("runink"):
-            for name, node in self.executed.items():
-                if writes(node):
-                    part = self.parts[name]
-                    built = part["status"] != "FAILED" or part.get("rows") is not None
-                    inputs, part["output"]["columns"] = tracer.trace(node, built)
-                    self.report(name, inputs=inputs)
-
-    def conclude(self) -> None:
-        """Reports the project's hooks, which dbt executes outside its queue."""
+        status = original(*values, **named)
         for result in self.task.node_results:
             if result is not None and result.node.resource_type == "operation":
                 name = result.node.unique_id
                 self.parts[name] = self.plan.part(result.node)
                 self.executed[name] = result.node
                 self.finish(name, result)
+        return status
+
+    def after_run(self, original: Callable[..., None], adapter: Any, results: list[Any]) -> None:
+        """The hooks at the end get the schemas and results of the reused models too."""
+        reused = [self.plan.nodes[it] for it in sorted(self.plan.selected - self.parts.keys())]
+        message = "built by an earlier attempt"
+        more = [RunResult.from_node(it, RunStatus.Success, message) for it in reused if writes(it)]
+        original(adapter, [*results, *more])
+
+    def run_node(self, original: Callable[..., Any], runner: Any) -> Any:
+        name = runner.node.unique_id
+        if name not in self.parts:
+            return original(runner)
+        if not runner.skip:
+            self.executed[name] = runner.node
+        if hasattr(runner, "batch_idx"):
+            return original(runner)
+        if hasattr(runner, "get_batches"):
+            wrap(runner, "get_batches", lambda own, model: self.batches(runner, own(model)))
+        if not runner.skip:
+            self.report(name, status="RUNNING")
+        result = original(runner)
+        try:
+            self.finish(name, result)
+        except Exception:  # noqa: BLE001 - dbt would wait forever for this thread's result
+            traceback.print_exc()
+            self.report(name, status="FAILED")
+        return result
+
+    def finish(self, name: str, result: Any) -> None:
+        status = STATUSES.get(str(result.status), "FAILED")
+        part, state = self.parts[name], self.states.get(name, {})
+        if status == "SUCCEEDED":
+            state.pop("since", None)
+            state.pop("done", None)
+        elif getattr(result, "batch_results", None):
+            # The period of the last batch is not over, so it can still get rows.
+            over = [it for it in result.batch_results.successful if it[1] <= self.started]
+            state.setdefault("done", []).extend(it[0].isoformat() for it in over)
+        if self.tracer and part["output"] and name in self.executed:
+            part["inputs"] = [self.plan.uri(it) for it in self.tracer.inputs(self.executed[name])]
+        rows = result.failures if part["check"] else result.adapter_response.get("rows_affected")
+        self.report(
+            name,
+            status=status,
+            millis=round(result.execution_time * 1000),
+            rows=int(rows) if str(rows).isdecimal() else None,
+        )
+
+    def execute(self, original: Callable[..., Any], selected: Any) -> Any:
+        self.send(planned=True)
+        adapter = get_adapter(self.task.config)
+        try:
+            from runink_dbt_columns import Tracer
+
+            self.tracer = Tracer(adapter, self.plan, self.task.config.credentials.database or "")
+        except ImportError as error:
+            print(f"Columns are not traced without SQLGlot: {error}", file=sys.stderr)
+        # DbtTask sends the signal once the Barn has recorded that the effect begins.
+        signal.sigwait([signal.SIGUSR1])
+        result = original(selected)
+        if self.tracer:
+            with adapter.connection_named("runink"):
+                self.trace()
+        return result
+
+    def trace(self) -> None:
+        for name, node in self.executed.items():
+            part = self.parts[name]
+            # A test that fails has still stored its rows.
+            if part["output"] and (part["status"] == "SUCCEEDED" or part.get("rows") is not None):
+                part["output"]["columns"] = self.tracer.trace(node)
+                self.report(name)

@@ -6,6 +6,8 @@ construct on its way is understood.
 
 import re
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import sqlglot
@@ -22,12 +24,23 @@ DIALECTS = {"sqlserver": "tsql", "synapse": "tsql", "mariadb": "mysql"}
 TRACED = ("table", "view", "materialized_view", "incremental", "snapshot", "test")
 HARMLESS_HOOK = re.compile(r"(?is)\s*(grant|revoke|analyze|create\s+(unique\s+)?index)\s[^;]*;?\s*")
 
+# PostgreSQL's functions that SQLGlot does not know. Any other may read tables.
+PURE = re.compile(r"(?i)age|btrim|make_date|to_jsonb?|jsonb?_(agg|build_(object|array))")
+
 # A table, one of its columns, and whether the values are unchanged.
 Origin = tuple[Table, str, bool]
 
 
 class UntracedError(Exception):
     pass
+
+
+@contextmanager
+def untraced_on_error(node: Any) -> Iterator[None]:
+    try:
+        yield
+    except Exception as error:  # noqa: BLE001 - the model is built, whatever fails here
+        print(f"The columns of {node.name} cannot be traced: {error}", file=sys.stderr)
 
 
 class Query:
@@ -49,7 +62,7 @@ class Query:
 
     def origins(self, columns: dict[Table, list[str]]) -> dict[str, set[Origin]]:
         """Returns the result columns that can be traced, given the columns of the tables."""
-        if not all(columns.values()):
+        if not all(columns.values()) or self.depends_on_order():
             return {}
         self.columns = columns
         nested: dict[str, Any] = {}
@@ -76,6 +89,17 @@ class Query:
             except UntracedError:
                 continue
         return found
+
+    def depends_on_order(self) -> bool:
+        """SQLGlot expands the asterisk of a join in another order than the database."""
+        positional = self.tree.find(exp.SetOperation) or any(
+            it.columns for it in self.tree.find_all(exp.TableAlias)
+        )
+        return bool(positional) and any(
+            it.is_star
+            for it in self.tree.find_all(exp.Select)
+            if it.args.get("joins") or (it.args.get("from_") or it).find(exp.Join)
+        )
 
     def named(self, source: Any, name: str) -> set[Origin]:
         if isinstance(source, exp.Table):
@@ -111,6 +135,8 @@ class Query:
             whole_row = isinstance(it, exp.Star) and not isinstance(it.parent, exp.Count)
             if whole_row or isinstance(it, (exp.Query, exp.TableColumn, exp.Columns, exp.Dot)):
                 raise UntracedError
+            if isinstance(it, exp.Anonymous) and not PURE.fullmatch(it.name):
+                raise UntracedError
             if isinstance(it, exp.Column):
                 found |= self.named(scope.sources.get(it.table), it.name)
             elif isinstance(it, exp.Identifier) and not isinstance(it.parent, exp.Column):
@@ -124,6 +150,7 @@ class Tracer:
         self.plan = plan
         self.database = database
         self.known: dict[Table, list[str]] = {}
+        self.queries: dict[str, Query | None] = {}
 
     def columns(self, name: Table) -> list[str]:
         if name not in self.known:
@@ -132,24 +159,35 @@ class Tracer:
             self.known[name] = [it.name for it in found]
         return self.known[name]
 
-    def trace(self, node: Any, built: bool) -> tuple[list[str], dict[str, list[dict[str, Any]]]]:
-        """Returns the URIs of the inputs, also those without ref or source, and the columns."""
-        own = table(node)
-        inputs = list(self.plan.inputs(node))
-        names: list[str] = []
-        traced: dict[str, set[Origin]] = {}
-        try:
-            names = self.columns(own) if built else []
+    def query(self, node: Any) -> Query | None:
+        if node.unique_id not in self.queries:
+            self.queries[node.unique_id] = None
             if getattr(node, "compiled_code", None) and node.language == "sql":
                 dialect = DIALECTS.get(self.plan.adapter, self.plan.adapter)
-                query = Query(node.compiled_code, dialect, self.database)
-                inputs = [it for it in dict.fromkeys(inputs + query.tables) if it != own]
-                hooks = getattr(node.config, "post_hook", []) + getattr(node.config, "pre_hook", [])
-                harmless = all(HARMLESS_HOOK.fullmatch(it.sql) for it in hooks)
-                if names and harmless and materialization(node) in TRACED:
-                    traced = query.origins({it: self.columns(it) for it in query.tables})
-        except Exception as error:  # noqa: BLE001 - the model is built, whatever fails here
-            print(f"The columns of {node.name} cannot be traced: {error}", file=sys.stderr)
+                with untraced_on_error(node):
+                    self.queries[node.unique_id] = Query(node.compiled_code, dialect, self.database)
+        return self.queries[node.unique_id]
+
+    def inputs(self, node: Any) -> list[Table]:
+        """Includes the tables that a query names without ref or source."""
+        query = self.query(node)
+        tables = self.plan.inputs(node) + (query.tables if query else [])
+        return [it for it in dict.fromkeys(tables) if it != table(node)]
+
+    def trace(self, node: Any) -> dict[str, list[dict[str, Any]]]:
+        """Returns the origins of each column that the node's table has."""
+        inputs = self.inputs(node)
+        query = self.queries.pop(node.unique_id)
+        # The copy that executes a batch lacks some hooks.
+        config = self.plan.nodes[node.unique_id].config
+        hooks = getattr(config, "pre_hook", []) + getattr(config, "post_hook", [])
+        harmless = all(HARMLESS_HOOK.fullmatch(it.sql) for it in hooks)
+        names: list[str] = []
+        traced: dict[str, set[Origin]] = {}
+        with untraced_on_error(node):
+            names = self.columns(table(node))
+            if query and harmless and materialization(node) in TRACED:
+                traced = query.origins({it: self.columns(it) for it in query.tables})
         anything = {(it, "*", False) for it in inputs}
         columns = {}
         for name in names:
@@ -160,4 +198,4 @@ class Tracer:
                     origins if all(it[0] in inputs for it in origins) else anything
                 )
             ]
-        return [self.plan.uri(it) for it in inputs], columns
+        return columns

@@ -7,7 +7,10 @@ from typing import Any
 
 CHECKS = ("test", "unit_test", "source")
 KINDS = {"unit_test": "unit test", "source": "freshness", "operation": "hook"}
-REPLACED = ("table", "view", "materialized_view", "seed")
+
+# A materialized view is only refreshed, so it can retain an earlier definition.
+REPLACED = ("table", "view", "seed")
+REBUILT_FOR_TESTS = ("table", "view", "materialized_view")
 
 # The database, the schema and the name. The first two may be empty.
 Table = tuple[str, str, str]
@@ -54,7 +57,12 @@ class Plan:
         self.server: str = request["server"]
         if not self.server and host and port and "/" not in host:
             self.server = f"{login.type}://{host.lower()}:{port}"
+        self.start_hooks = {
+            it.unique_id: it.raw_code for it in manifest.nodes.values() if "on-run-start" in it.tags
+        }
+        manifest.build_parent_and_child_maps()
         self.project = digest(
+            sorted(self.start_hooks.items()),
             sorted((it.unique_id, it.macro_sql) for it in manifest.macros.values()),
             sorted(manifest.env_vars.items()),
             [config.vars.to_dict(), config.cli_vars, config.target_name],
@@ -117,6 +125,9 @@ class Plan:
 
     def due(self) -> set[str]:
         """Returns the nodes that have not succeeded with this code, and their descendants."""
+        # By default, dbt builds the models even if the hook that prepares their data has failed.
+        if any(self.status(it) == "FAILED" for it in self.start_hooks):
+            return self.selected
         due = set()
         for name in self.selected:
             node = self.nodes[name]
@@ -128,7 +139,7 @@ class Plan:
             for it in self.parents(node):
                 # Repeating only the test would find the same rows.
                 suspect = node.resource_type == "test" and self.status(name) == "FAILED"
-                if suspect and it.resource_type == "model" and materialization(it) in REPLACED:
+                if suspect and self.rebuildable(it):
                     due.add(it.unique_id)
                 # 'dbt build' runs a unit test only together with its model.
                 if node.resource_type == "unit_test":
@@ -136,8 +147,14 @@ class Plan:
         due &= self.selected
         return (due | self.descendants(due)) & self.selected
 
+    def rebuildable(self, node: Any) -> bool:
+        """An incremental descendant that has succeeded could append the same rows again."""
+        return materialization(node) in REBUILT_FOR_TESTS and not any(
+            self.status(it) == "SUCCEEDED" and materialization(self.nodes[it]) == "incremental"
+            for it in self.descendants({node.unique_id}) & self.selected
+        )
+
     def descendants(self, names: set[str]) -> set[str]:
-        self.manifest.build_parent_and_child_maps()
         found: set[str] = set()
         while names:
             names = {it for name in names for it in self.manifest.child_map.get(name, [])} - found

@@ -11,6 +11,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.json.Json;
 import io.runink.support.Sha256;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -86,7 +87,8 @@ public record WorkerFacts(String node, BarnImage image) {
     }
 
     private static Optional<Matcher> name(FileKind kind, String path) {
-        String directory = kind.replicated() + "/";
+        boolean parts = kind == FileKind.LINEAGE && path.endsWith(PartFile.ENDING);
+        String directory = kind.replicated() + "/" + (parts ? PartFile.DIRECTORY : "");
         return Optional.of(path)
                 .filter(it -> it.startsWith(directory))
                 .map(it -> NAME.matcher(it.substring(directory.length())))

@@ -186,6 +186,7 @@ final class WorkerRightsTest {
     @ValueSource(
             strings = {
                 "lineage/ID.jsonl",
+                "lineage/parts/ID.parts",
                 "rows/ID.rows",
                 "quarantine/ID.keys",
                 "logs/runs/ID/a.0.log"
