@@ -2268,6 +2268,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/runs/{id}/artifacts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List a run's artifacts
+         * @description Requires the action `run.output`. The equivalent command is `runi runs artifacts`.
+         */
+        get: operations["listRunArtifacts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/runs/{id}/artifacts/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a run's artifact
+         * @description Requires the action `run.output`. The equivalent command is `runi runs artifacts`.
+         */
+        get: operations["getRunArtifact"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/runs/{id}/cancel": {
         parameters: {
             query?: never;
@@ -4221,6 +4261,8 @@ export interface components {
             type: string;
             values: string[];
         };
+        /** @enum {string} */
+        PartStatusName: "failed" | "interrupted" | "warned" | "running" | "skipped" | "pending" | "succeeded";
         PartitionList: {
             incomplete: boolean;
             partitions: components["schemas"]["PartitionStatus"][];
@@ -4771,6 +4813,15 @@ export interface components {
         RulesLateName: "last" | "all" | "none";
         /** @enum {string} */
         RulesOverlapName: "wait" | "skip" | "replace" | "together";
+        RunArtifact: {
+            name: string;
+            run: string;
+            text: string;
+        };
+        RunArtifactList: {
+            artifacts: string[];
+            run: string;
+        };
         /** @enum {string} */
         RunCauseKindName: "manual" | "schedule" | "dataset" | "file" | "hook" | "stale" | "backfill" | "retry" | "replay" | "unknown";
         RunDataset: {
@@ -4802,6 +4853,7 @@ export interface components {
             };
             parent: string | null;
             partition: string | null;
+            parts: components["schemas"]["RunPart"][];
             progress: components["schemas"]["RunProgress"] | null;
             publications: components["schemas"]["RunRecordPublication"][];
             purpose: components["schemas"]["RunPurposeName"];
@@ -4863,6 +4915,19 @@ export interface components {
             type: string;
             value: string | null;
             values: string[];
+        };
+        RunPart: {
+            dataset: string | null;
+            id: string;
+            inputs: string[];
+            kind: string;
+            /** Format: int64 */
+            millis: number;
+            name: string;
+            /** Format: int64 */
+            rows: number | null;
+            run: string;
+            status: components["schemas"]["PartStatusName"];
         };
         RunPolicy: {
             assertions: components["schemas"]["RunPolicyAssertion"][];
@@ -9889,6 +9954,71 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RunDetail"];
+                };
+            };
+            304: components["responses"]["notModified"];
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    listRunArtifacts: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a read, the ETag of a cached response. For a change, `*` requires that the resource does not exist. */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RunArtifactList"];
+                };
+            };
+            304: components["responses"]["notModified"];
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    getRunArtifact: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a read, the ETag of a cached response. For a change, `*` requires that the resource does not exist. */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RunArtifact"];
                 };
             };
             304: components["responses"]["notModified"];

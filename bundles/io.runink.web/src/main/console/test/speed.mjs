@@ -40,7 +40,7 @@ const runs = Array.from({ length: RUNS }, (_, i) => ({
 const steps = dag().nodes.map(({ name }, i) => ({ step: name, slice: "steps", isolation: "full", rowsIn: 1_000 + i, rowsOut: 1_000, rejected: i % 40 === 0 ? 3 : 0, millis: (i * 31) % 900, memoryPeakBytes: 8e7, memoryLimitBytes: 2.6e8 }));
 const report = { status: "completed", isolation: "full", rows, millis: 41_000, steps, outputs: [], dlq: null, problems: [], warnings: [], rules: [] };
 const pipeline = { herd: "lake", name: "Large", dag: "sha256:d", runs: runs.slice(0, 25), counts: { active: 0, completed: RUNS, failed: 0, cancelled: 0 } };
-const detail = { ...runs[0], lock: [], settings: {}, links: {}, parameters: {}, connections: {}, overrides: {}, publications: [], report };
+const detail = { ...runs[0], lock: [], settings: {}, links: {}, parameters: {}, connections: {}, overrides: {}, publications: [], parts: [], report };
 
 /** One connected graph of five layers. Each dataset after the first layer has its own pipeline, which reads two others. */
 function catalog() {

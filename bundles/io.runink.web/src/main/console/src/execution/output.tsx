@@ -61,7 +61,7 @@ function Permitted({ run, failed }: Props) {
       {output.problem && <Trouble problem={output.problem} />}
       {application && <p class="output-application">Application: <a href={application} rel="noreferrer">{application}</a></p>}
       {notes.map((it) => <p key={it} class="output-note">{it}</p>)}
-      {lines.length > 0 && <Viewer key={step} lines={lines} loading={output.loading} reveal={run.status === "failed"} onDownload={save} />}
+      {lines.length > 0 && <Viewer key={step} lines={lines} loading={output.loading} reveal={run.status === "failed" && run.parts.length === 0} onDownload={save} />}
       {lines.length === 0 && output.loading && !output.problem && <Waiting />}
       {lines.length === 0 && !output.loading && <None>No output {ended(run.status) ? "is stored" : "yet"}{step !== ALL && " for this step"}.</None>}
     </Section>

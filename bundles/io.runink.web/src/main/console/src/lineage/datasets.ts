@@ -17,8 +17,14 @@ export function findDataset(all: readonly Dataset[], name: string | null): Datas
   if (name === null) return undefined;
   return all.find((it) => it.uri === name)
     ?? all.find((it) => [...it.writers, ...it.readers].some((use) => use.declared === name))
+    ?? all.find((it) => tableName(it.uri) === tableName(name))
     ?? all.find((it) => file(it.uri) === name)
     ?? all.find((it) => it.uri.includes("*") && matches(it.uri, name));
+}
+
+/** Lineage has a dot after the database, where a table's URI has a slash. PostgreSQL's default schema is optional in both. */
+function tableName(uri: string): string {
+  return uri.replace(/^(?!s3:)(\w+:\/\/[^/]+\/[^/]+)\//, "$1.").replace(/^(postgres:\/\/[^/]+\/[^.]+)\.public\./, "$1.");
 }
 
 function matches(pattern: string, uri: string): boolean {

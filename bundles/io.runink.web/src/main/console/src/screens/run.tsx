@@ -24,9 +24,11 @@ import { declared, StepTable } from "./steps";
 import { decisions, release } from "./today";
 import { Written } from "./written";
 
+const Artifacts = later(async () => (await import("../execution/artifacts")).Artifacts);
 const Compared = later(async () => (await import("./compare")).Compared);
 const Output = later(async () => (await import("../execution/output")).Output);
 const RunGraph = later(async () => (await import("../execution/run-graph")).RunGraph);
+const TaskParts = later(async () => (await import("../execution/task-parts")).TaskParts);
 
 /** Larger DAGs are illegible as a diagram, so only their table is shown. */
 const DIAGRAM_STEPS_MAX = 200;
@@ -57,13 +59,16 @@ function One({ run }: { run: RunDetail }) {
     },
   };
   const before = runs.find((it) => it.started < run.started && ended(it.status) && it.purpose !== "replay");
+  const superseded = runs.some((it) => it.started > run.started);
   const good = runs.find((it) => it.started < run.started && it.status === "completed");
+  // The steps and row counts of a task say nothing about its parts.
+  const hasParts = run.parts.length > 0;
   const counted = report && (run.status === "completed" || run.status === "held");
   usePolling(`runs/${encodeURIComponent(address.value.path[1] ?? "")}`, run.status === "running");
   const workflow = useWorkflow(run);
   const failed = failedSteps(run, dag);
   const steps = dag && { graph: graph(dag), run, failed, uris: actualUris(run, dag) };
-  const diagram = steps && steps.graph.rows.length <= DIAGRAM_STEPS_MAX && <Section title="Graph"><RunGraph {...steps} edges={dag.edges} /></Section>;
+  const diagram = !hasParts && steps && steps.graph.rows.length <= DIAGRAM_STEPS_MAX && <Section title="Graph"><RunGraph {...steps} edges={dag.edges} /></Section>;
   const actions = workflow && ended(run.status) ? retryWorkflow(workflow) : release(run);
   return (
     <>
@@ -88,17 +93,22 @@ function One({ run }: { run: RunDetail }) {
       />
       {!ended(run.status) && <Why run={run.run} />}
       <Problems run={run} earlier={good?.partition === run.partition} />
-      {counted && <Equation run={run} report={report} later={runs.some((it) => it.started > run.started)} />}
+      {counted && !hasParts && <Equation run={run} report={report} later={superseded} />}
+      {hasParts && run.status === "completed" && <p class="sum"><Receipt run={run} later={superseded} /></p>}
       {repeated && <Comparison of={repeated} />}
       <div class="sheet">
         <div>
+          {hasParts && <TaskParts run={run} />}
           {/* After a failure, the traceback comes first. */}
           {run.status !== "failed" && diagram}
           <Output run={run} failed={failed} />
           {run.status === "failed" && diagram}
-          <Section title="Steps" aside={report && inSlices(report.steps)}>
-            {steps ? <StepTable {...steps} /> : <None>The DAG of this run is not available.</None>}
-          </Section>
+          {(hasParts || run.task) && ended(run.status) && <Artifacts run={run} />}
+          {!hasParts && (
+            <Section title="Steps" aside={report && inSlices(report.steps)}>
+              {steps ? <StepTable {...steps} /> : <None>The DAG of this run is not available.</None>}
+            </Section>
+          )}
           {output && <Written run={run.run} herd={run.herd} output={output} held={run.status === "held"} />}
           {output && address.value.query.get("history") && <History run={run} output={output} />}
           {report && report.warnings.length > 0 && (

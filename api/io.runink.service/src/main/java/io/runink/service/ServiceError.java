@@ -50,6 +50,7 @@ public enum ServiceError implements ErrorCode {
     NODE_UNKNOWN("043", ErrorType.USER, ExitStatus.BAD_INPUT),
     REMOTE_PATH("044", ErrorType.USER, ExitStatus.REFUSED),
     ENGINE_UNKNOWN("050", ErrorType.USER, ExitStatus.BAD_INPUT),
+    ARTIFACT_UNKNOWN("051", ErrorType.USER, ExitStatus.BAD_INPUT),
     FILES_REPEATED("065", ErrorType.USER, ExitStatus.DONE),
     INTERNAL("070", ErrorType.INTERNAL, ExitStatus.DEFECT),
     FILES_MISSING("071", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
@@ -104,6 +105,7 @@ public enum ServiceError implements ErrorCode {
                     RECEIVER_UNKNOWN,
                     BACKFILL_UNKNOWN,
                     CODE_GONE,
+                    ARTIFACT_UNKNOWN,
                     NODE_UNKNOWN,
                     ENGINE_UNKNOWN ->
                     ErrorCategory.NOT_FOUND;

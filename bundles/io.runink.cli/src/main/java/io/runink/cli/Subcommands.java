@@ -25,7 +25,17 @@ final class Subcommands {
                     all.stream()
                             .filter(it -> it.getAnnotation(Command.class).name().equals(name))
                             .toList();
-            (named.isEmpty() ? all : named).forEach(it -> line.addSubcommand(new CommandLine(it)));
+            (named.isEmpty() ? all : named).forEach(it -> line.addSubcommand(subcommand(it)));
+        }
+        return line;
+    }
+
+    /** A footer without a heading of its own is an example. */
+    private static CommandLine subcommand(Method method) {
+        CommandLine line = new CommandLine(method);
+        var usage = line.getCommandSpec().usageMessage();
+        if (usage.footer().length > 0 && usage.footerHeading().isEmpty()) {
+            usage.footerHeading("%nExample:%n");
         }
         return line;
     }

@@ -23,6 +23,7 @@ import io.runink.operations.run.RunLinks;
 import io.runink.operations.run.RunLog;
 import io.runink.operations.run.RunRetry;
 import io.runink.operations.run.RunSearch;
+import io.runink.operations.run.TaskResults;
 import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
@@ -95,7 +96,8 @@ public final class DefaultRunService implements RunService {
                 RunLinks.of(run, System.getenv()),
                 progress.orElse(null),
                 task(caller, run).orElse(null),
-                RunLog.node(context(caller), run).orElse(null));
+                RunLog.node(context(caller), run).orElse(null),
+                new TaskResults(context(caller), run).parts());
     }
 
     private Optional<TaskStatus> task(Caller caller, RunRecord run) {
@@ -153,6 +155,16 @@ public final class DefaultRunService implements RunService {
     @Override
     public RunOutputPage lastOutput(Caller caller, RunId run) {
         return new OutputPages(context(caller), outputs, logged(caller, run.id())).last();
+    }
+
+    @Override
+    public RunArtifactList artifacts(Caller caller, RunId run) {
+        return new TaskResults(context(caller), logged(caller, run.id())).artifacts();
+    }
+
+    @Override
+    public RunArtifact artifact(Caller caller, RunArtifactQuery query) {
+        return new TaskResults(context(caller), logged(caller, query.id())).artifact(query.name());
     }
 
     @Override

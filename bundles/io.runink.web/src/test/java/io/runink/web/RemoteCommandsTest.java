@@ -86,6 +86,8 @@ final class RemoteCommandsTest {
     @ValueSource(
             strings = {
                 "runs rows 7f -n 5 --json",
+                "runs artifacts 7f",
+                "runs artifacts 7f compiled.sql",
                 "contract show payment",
                 "run --dag sha256:0000000000000000000000000000000000000000000000000000000000000000",
                 "contract history -- --as=bob",

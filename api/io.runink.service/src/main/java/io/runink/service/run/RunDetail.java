@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress the rows so far; null unless it is running
  * @param task the state of its task; null if it has none, or none is recorded
  * @param node the cluster node that executes or has executed it; null if that is not recorded
+ * @param parts what its task has reported, in the order of the first reports
  */
 public record RunDetail(
         String run,
@@ -59,11 +60,13 @@ public record RunDetail(
         @Nullable RunResult report,
         @Nullable RunProgress progress,
         @Nullable TaskStatus task,
-        @Nullable String node) {
+        @Nullable String node,
+        List<RunPart> parts) {
 
     public RunDetail {
-        // An older server does not send the settings.
+        // An older server does not send the settings or parts.
         settings = settings == null ? new TreeMap<>() : settings;
+        parts = parts == null ? List.of() : parts;
     }
 
     public static RunDetail of(
@@ -71,7 +74,8 @@ public record RunDetail(
             SortedMap<String, String> links,
             @Nullable RunProgress progress,
             @Nullable TaskStatus task,
-            @Nullable String node) {
+            @Nullable String node,
+            List<RunPart> parts) {
         RunSummary summary = RunSummary.of(run);
         RunReport report = run.report();
         RunOrigin origin = run.origin();
@@ -102,7 +106,8 @@ public record RunDetail(
                 report == null ? null : RunResult.of(report),
                 progress,
                 task,
-                node);
+                node,
+                parts);
     }
 
     /** Returns the addresses of the connections that a run used, by name. */

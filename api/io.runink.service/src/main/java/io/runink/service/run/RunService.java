@@ -134,6 +134,15 @@ public interface RunService {
             boolean finished,
             List<String> unreachable) {}
 
+    /** The sorted names of the text files that a run's task has retained. */
+    record RunArtifactList(String run, List<String> artifacts) {}
+
+    /** Selects an artifact of a run. */
+    record RunArtifactQuery(String id, String name) {}
+
+    /** A text file that a run's task has retained, without the run's secrets. */
+    record RunArtifact(String run, String name, String text) {}
+
     /**
      * Selects an output of a run.
      *
@@ -200,6 +209,12 @@ public interface RunService {
 
     /** Returns the last lines of a failed run; none without {@code run.output}. */
     RunOutputPage lastOutput(Caller caller, RunId run);
+
+    /** Requires {@code run.output}. Other nodes have the artifacts when the run has ended. */
+    RunArtifactList artifacts(Caller caller, RunId run);
+
+    /** Requires {@code run.output}, because artifacts may contain personal data. */
+    RunArtifact artifact(Caller caller, RunArtifactQuery query);
 
     /** Reads an output. This starts a slice, so the caller must be permitted to start runs. */
     WrittenRows.OutputPreview rows(Caller caller, RunRowsQuery query);

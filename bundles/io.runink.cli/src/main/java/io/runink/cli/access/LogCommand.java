@@ -58,7 +58,6 @@ public final class LogCommand {
     @Command(
             name = "list",
             description = "List the most recent decisions, oldest first.",
-            footerHeading = "%nExample:%n",
             footer = "  runi log list --herd finance --last 50")
     int list(
             @Mixin StandardOptions standard,
@@ -189,7 +188,6 @@ public final class LogCommand {
     @Command(
             name = "keys",
             description = "List the public keys that verify checkpoints, receipts and evidence.",
-            footerHeading = "%nExample:%n",
             footer = "  runi log keys --rotate")
     int keys(
             @Mixin StandardOptions standard,

@@ -51,7 +51,6 @@ public final class PolicyCommand {
     @Command(
             name = "apply",
             description = "Apply a policy file, replacing the herd's current policy.",
-            footerHeading = "%nExample:%n",
             footer = "  runi policy apply access/finance.policy")
     int apply(
             @Mixin StandardOptions standard,
@@ -74,11 +73,7 @@ public final class PolicyCommand {
         return 0;
     }
 
-    @Command(
-            name = "list",
-            description = "List the policies.",
-            footerHeading = "%nExample:%n",
-            footer = "  runi policy list")
+    @Command(name = "list", description = "List the policies.", footer = "  runi policy list")
     int list(@Mixin StandardOptions standard) {
         PolicyList list = service().list(session.caller());
         session.console().answer(list, () -> print(list));
@@ -110,7 +105,6 @@ public final class PolicyCommand {
     @Command(
             name = "show",
             description = "Show the rules of a herd in evaluation order.",
-            footerHeading = "%nExample:%n",
             footer = "  runi policy show finance")
     int show(
             @Mixin StandardOptions standard,
@@ -179,7 +173,6 @@ public final class PolicyCommand {
     @Command(
             name = "explain",
             description = "Show whether a user may perform an action, and which rule decides.",
-            footerHeading = "%nExample:%n",
             footer =
                     "  runi policy explain --who alice@example.com --what run.start --herd finance")
     int explain(@Mixin StandardOptions standard, @Mixin Question question) {
@@ -208,7 +201,6 @@ public final class PolicyCommand {
             name = "test",
             description =
                     "Check that policy files produce the decisions in their [[expect]] entries.",
-            footerHeading = "%nExample:%n",
             footer = "  runi policy test access/*.policy")
     int test(
             @Mixin StandardOptions standard,

@@ -118,7 +118,6 @@ public final class SecretsCommand {
     @Command(
             name = "list",
             description = "List names and versions; values are never shown.",
-            footerHeading = "%nExample:%n",
             footer = "  runi secrets list")
     int list(
             @Mixin StandardOptions standard,
@@ -153,7 +152,6 @@ public final class SecretsCommand {
                 "The new key is encrypted with the newest master key, which is the first line of"
                         + " the key file."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi secrets rotate --herd finance")
     int rotate(@Mixin StandardOptions standard, @Mixin HerdOption owner) {
         RotatedSecrets rotated = service().rotate(session.caller(), new RotateSecrets(owner.herd));
@@ -208,7 +206,6 @@ public final class SecretsCommand {
     @Command(
             name = "remove",
             description = "Remove a secret. Steps that start later no longer receive it.",
-            footerHeading = "%nExample:%n",
             footer = "  runi secrets remove warehouse-password")
     int remove(
             @Mixin StandardOptions standard,

@@ -47,7 +47,6 @@ public final class NoticesCommand {
     @Command(
             name = "list",
             description = "List unacknowledged alerts, newest first.",
-            footerHeading = "%nExample:%n",
             footer = "  runi notices list --all")
     int list(
             @Mixin StandardOptions standard,
@@ -61,7 +60,6 @@ public final class NoticesCommand {
     @Command(
             name = "show",
             description = "Show an alert and the state of its deliveries.",
-            footerHeading = "%nExample:%n",
             footer = "  runi notices show failed/20270328-040000-3fa9c")
     int show(
             @Mixin StandardOptions standard,
@@ -104,7 +102,6 @@ public final class NoticesCommand {
     @Command(
             name = "test",
             description = "Send a test alert to a receiver and wait for delivery.",
-            footerHeading = "%nExample:%n",
             footer = "  runi notices test on-call")
     int test(
             @Mixin StandardOptions standard,

@@ -52,7 +52,6 @@ public final class ReceiversCommand {
             name = "list",
             description =
                     "List receivers and their delivery state. Secrets are shown by name only.",
-            footerHeading = "%nExample:%n",
             footer = "  runi receivers list")
     int list(@Mixin StandardOptions standard) {
         ReceiverList list = alerts().receivers(session.caller());
@@ -63,7 +62,6 @@ public final class ReceiversCommand {
     @Command(
             name = "show",
             description = "Show a receiver.",
-            footerHeading = "%nExample:%n",
             footer = "  runi receivers show on-call")
     int show(
             @Mixin StandardOptions standard,
@@ -173,7 +171,6 @@ public final class ReceiversCommand {
     @Command(
             name = "remove",
             description = "Remove a receiver.",
-            footerHeading = "%nExample:%n",
             footer = "  runi receivers remove on-call")
     int remove(
             @Mixin StandardOptions standard,
@@ -187,7 +184,6 @@ public final class ReceiversCommand {
     @Command(
             name = "channels",
             description = "List the delivery channels and their settings.",
-            footerHeading = "%nExample:%n",
             footer = "  runi receivers channels")
     int channels(@Mixin StandardOptions standard) {
         ChannelList list = alerts().channels(session.caller());

@@ -111,7 +111,6 @@ public final class ComplianceCommand {
                 "",
                 "Includes columns derived from personal columns, even if no contract marks them."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance personal --herd shop")
     int personalData(
             @Mixin StandardOptions standard, @Mixin Scope scope, @Mixin EvidenceOption target) {
@@ -194,7 +193,6 @@ public final class ComplianceCommand {
     @Command(
             name = "erasures",
             description = "List erasure requests.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance erasures")
     int erasures(@Mixin StandardOptions standard, @Mixin Scope scope) {
         ErasureList list = erasureService().list(session.caller(), scope.scope());
@@ -209,7 +207,6 @@ public final class ComplianceCommand {
                 "",
                 "If interrupted, run the same command again to finish."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance approve 5f3a9c1e77b0 --out certificate.json")
     int approve(
             @Mixin StandardOptions standard,
@@ -225,7 +222,6 @@ public final class ComplianceCommand {
     @Command(
             name = "reject",
             description = "Reject an erasure request that has not been approved.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance reject 5f3a9c1e77b0")
     int reject(
             @Mixin StandardOptions standard,
@@ -277,7 +273,6 @@ public final class ComplianceCommand {
                 "Based on the decision log, which identifies users by digest. Use 'runi log list"
                         + " --who' to find a user's digest."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance access data/customers.csv.email --since 2026-12-01")
     int access(
             @Mixin StandardOptions standard,
@@ -299,7 +294,6 @@ public final class ComplianceCommand {
     @Command(
             name = "retention",
             description = "Report retention periods and the data that exceeds them.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance retention")
     int retention(
             @Mixin StandardOptions standard, @Mixin Scope scope, @Mixin EvidenceOption target) {
@@ -312,7 +306,6 @@ public final class ComplianceCommand {
     @Command(
             name = "changes",
             description = "Report who changed a contract, who put the change into use, and when.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance changes order --out changes.json")
     int changes(
             @Mixin StandardOptions standard,
@@ -331,7 +324,6 @@ public final class ComplianceCommand {
                 "",
                 "Also scans the files that pipelines wrote for card numbers (PCI DSS, 3.4 and 3.5)."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance masking --out masking.json")
     int masking(@Mixin StandardOptions standard, @Mixin Scope scope, @Mixin EvidenceOption target) {
         return target.respond(
@@ -341,7 +333,6 @@ public final class ComplianceCommand {
     @Command(
             name = "attest",
             description = "Attest which run wrote a file, provided that the file is unchanged.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance attest out/sales.csv --out attestation.json")
     int attest(
             @Mixin StandardOptions standard,
@@ -361,7 +352,6 @@ public final class ComplianceCommand {
                 "",
                 "Only digests are compared, so no value leaves a slice."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance leaks")
     int leaks(@Mixin StandardOptions standard, @Mixin Scope scope, @Mixin EvidenceOption target) {
         return target.respond(
@@ -371,7 +361,6 @@ public final class ComplianceCommand {
     @Command(
             name = "verify",
             description = "Verify the signature of an evidence file and show its contents.",
-            footerHeading = "%nExample:%n",
             footer = "  runi compliance verify records.json")
     int verify(
             @Mixin StandardOptions standard,

@@ -71,7 +71,6 @@ public final class ContractCommand {
                 "",
                 "Exits with status 1 if there is a finding, and with 0 if there is only advice."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi contract lint contracts/Orders.java")
     int lint(@Mixin StandardOptions standard, @Mixin FileArguments arguments) {
         ContractFile file = read(arguments.files);
@@ -119,7 +118,6 @@ public final class ContractCommand {
                 "Equivalent contracts have the same hash, regardless of version, owner, labels"
                         + " and notation."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi contract hash contracts/Orders.java --json")
     int hash(@Mixin StandardOptions standard, @Mixin FileArguments arguments) {
         List<Contract> contracts = read(arguments.files).contracts();
@@ -255,7 +253,6 @@ public final class ContractCommand {
     @Command(
             name = "list",
             description = "List the latest recorded version of every contract.",
-            footerHeading = "%nExample:%n",
             footer = "  runi contract list --herd finance")
     int list(@Mixin StandardOptions standard, @Mixin HerdFilter filter, @Mixin PageOptions page) {
         ContractList list =
@@ -267,7 +264,6 @@ public final class ContractCommand {
     @Command(
             name = "history",
             description = "List every recorded version of a contract, oldest first.",
-            footerHeading = "%nExample:%n",
             footer = "  runi contract history payment")
     int history(
             @Mixin StandardOptions standard,
@@ -384,7 +380,6 @@ public final class ContractCommand {
                 "",
                 "The approver must not be the author, and needs permission to record contracts."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi contract approve payment@2.0.0")
     int approve(
             @Mixin StandardOptions standard,

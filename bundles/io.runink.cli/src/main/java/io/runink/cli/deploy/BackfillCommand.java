@@ -118,7 +118,6 @@ public final class BackfillCommand implements Callable<Integer> {
     @Command(
             name = "list",
             description = "List backfills and their progress, newest first.",
-            footerHeading = "%nExample:%n",
             footer = "  runi backfill list --json")
     int list(@Mixin StandardOptions standardOptions, @Mixin PageOptions part) {
         BackfillList list = backfills().list(session.caller(), part.request());
@@ -129,7 +128,6 @@ public final class BackfillCommand implements Callable<Integer> {
     @Command(
             name = "show",
             description = "Show a backfill's progress, failures and estimated completion time.",
-            footerHeading = "%nExample:%n",
             footer = "  runi backfill show 20261220-2012")
     int show(
             @Mixin StandardOptions standardOptions,
@@ -140,7 +138,6 @@ public final class BackfillCommand implements Callable<Integer> {
     @Command(
             name = "stop",
             description = "Stop a backfill. Runs in progress continue.",
-            footerHeading = "%nExample:%n",
             footer = "  runi backfill stop 20261220-2012")
     int stop(
             @Mixin StandardOptions standardOptions,
@@ -151,7 +148,6 @@ public final class BackfillCommand implements Callable<Integer> {
     @Command(
             name = "resume",
             description = "Resume a stopped backfill.",
-            footerHeading = "%nExample:%n",
             footer = "  runi backfill resume 20261220-2012")
     int resume(
             @Mixin StandardOptions standardOptions,

@@ -43,7 +43,6 @@ public final class DeploymentsCommand {
     @Command(
             name = "list",
             description = "List every deployment, with its next run.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments list --json")
     int list(@Mixin StandardOptions standard, @Mixin PageOptions part) {
         DeploymentList list = deployments().list(session.caller(), part.request());
@@ -61,7 +60,6 @@ public final class DeploymentsCommand {
             name = "show",
             description =
                     "Show a deployment's schedule, what it is waiting for, and its recent runs.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments show daily-orders")
     int show(@Mixin StandardOptions standard, @Mixin DeploymentArgument deployment) {
         DeploymentDetail found = deployments().show(session.caller(), deployment.request());
@@ -72,7 +70,6 @@ public final class DeploymentsCommand {
     @Command(
             name = "pause",
             description = "Pause a deployment. A run in progress continues.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments pause daily-orders")
     int pause(@Mixin StandardOptions standard, @Mixin DeploymentArgument deployment) {
         return changed(deployments().pause(session.caller(), deployment.request()));
@@ -83,7 +80,6 @@ public final class DeploymentsCommand {
             description =
                     "Resume a deployment at its next scheduled time. Missed runs are not caught"
                             + " up.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments resume daily-orders")
     int resume(@Mixin StandardOptions standard, @Mixin DeploymentArgument deployment) {
         return changed(deployments().resume(session.caller(), deployment.request()));
@@ -139,7 +135,6 @@ public final class DeploymentsCommand {
     @Command(
             name = "partitions",
             description = "List a deployment's partitions, and why they failed.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments partitions daily-orders --failed")
     int partitions(
             @Mixin StandardOptions standard,
@@ -178,7 +173,6 @@ public final class DeploymentsCommand {
     @Command(
             name = "remove",
             description = "Remove a deployment and cancel its waiting runs. Its history remains.",
-            footerHeading = "%nExample:%n",
             footer = "  runi deployments remove daily-orders")
     int remove(@Mixin StandardOptions standard, @Mixin DeploymentArgument deployment) {
         RemovedDeployment gone = deployments().remove(session.caller(), deployment.request());

@@ -105,7 +105,6 @@ public final class EngineCommand {
     @Command(
             name = "list",
             description = "List the engines registered on this node.",
-            footerHeading = "%nExample:%n",
             footer = "  runi engine list")
     int list(@Mixin StandardOptions standard) {
         EngineList list = service().list(session.caller());
@@ -115,7 +114,6 @@ public final class EngineCommand {
     @Command(
             name = "show",
             description = "Show an engine and the herds that may use it.",
-            footerHeading = "%nExample:%n",
             footer = "  runi engine show big")
     int show(
             @Mixin StandardOptions standard,
@@ -132,7 +130,6 @@ public final class EngineCommand {
     @Command(
             name = "remove",
             description = "Remove an engine. Runs in progress on it continue.",
-            footerHeading = "%nExample:%n",
             footer = "  runi engine remove big")
     int remove(
             @Mixin StandardOptions standard,

@@ -84,7 +84,6 @@ public final class ConnectionsCommand implements Callable<Integer> {
                 "Creates scratch datasets, writes to them, and removes them. Exits with status 1"
                         + " unless every trial passes."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi connections test warehouse --in scratch")
     int test(
             @Mixin StandardOptions options,

@@ -134,7 +134,6 @@ public final class HerdCommand {
     @Command(
             name = "apply",
             description = "Register or update a herd from a herd file.",
-            footerHeading = "%nExample:%n",
             footer = "  runi herd apply herd/my-data-herd.herd")
     int apply(
             @Mixin StandardOptions standard,
@@ -150,7 +149,6 @@ public final class HerdCommand {
             name = "export",
             description =
                     "Write a registered herd's settings to herd/NAME.herd, if that is missing.",
-            footerHeading = "%nExample:%n",
             footer = "  runi herd export dev")
     int export(
             @Mixin StandardOptions standard,
@@ -161,11 +159,7 @@ public final class HerdCommand {
         return 0;
     }
 
-    @Command(
-            name = "list",
-            description = "List the herds.",
-            footerHeading = "%nExample:%n",
-            footer = "  runi herd list")
+    @Command(name = "list", description = "List the herds.", footer = "  runi herd list")
     int list(@Mixin StandardOptions standard, @Mixin PageOptions part) {
         HerdList list = service().list(session.caller(), part.request());
         session.console().answer(list, () -> print(list));
@@ -197,7 +191,6 @@ public final class HerdCommand {
     @Command(
             name = "show",
             description = "Show a herd's policy, quota, contracts and DAGs.",
-            footerHeading = "%nExample:%n",
             footer = "  runi herd show my-data-herd")
     int show(
             @Mixin StandardOptions standard,

@@ -42,7 +42,6 @@ public final class DatasetsCommand {
     @Command(
             name = "list",
             description = "List datasets with the pipelines that write and read them.",
-            footerHeading = "%nExample:%n",
             footer = "  runi datasets list --herd shop --json")
     int list(@Mixin StandardOptions standard, @Mixin HerdFilter herd, @Mixin PageOptions page) {
         DatasetList list =
@@ -55,7 +54,6 @@ public final class DatasetsCommand {
     @Command(
             name = "show",
             description = "Show the contract, writers and readers of a dataset.",
-            footerHeading = "%nExample:%n",
             footer = "  runi datasets show out/sales.csv")
     int show(
             @Mixin StandardOptions standard,
@@ -74,7 +72,6 @@ public final class DatasetsCommand {
     @Command(
             name = "status",
             description = "Show whether datasets are current, outdated, incomplete or failed.",
-            footerHeading = "%nExample:%n",
             footer = "  runi datasets status marts.revenue --all")
     int status(
             @Mixin StandardOptions standard,

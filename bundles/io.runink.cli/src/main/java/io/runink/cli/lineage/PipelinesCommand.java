@@ -43,7 +43,6 @@ public final class PipelinesCommand {
     @Command(
             name = "list",
             description = "List pipelines with their latest run.",
-            footerHeading = "%nExample:%n",
             footer = "  runi pipelines list --herd shop --json")
     int list(@Mixin StandardOptions standard, @Mixin HerdFilter herd, @Mixin PageOptions page) {
         PipelineList list =
@@ -56,7 +55,6 @@ public final class PipelinesCommand {
     @Command(
             name = "show",
             description = "Show the datasets, deployments and latest runs of a pipeline.",
-            footerHeading = "%nExample:%n",
             footer = "  runi pipelines show 'Daily orders'")
     int show(
             @Mixin StandardOptions standard,

@@ -47,7 +47,6 @@ public final class ConfigCommand {
     @Command(
             name = "list",
             description = "List all settings with their values, ranges and descriptions.",
-            footerHeading = "%nExample:%n",
             footer = "  runi config list")
     int list(@Mixin StandardOptions standard) {
         return answer(service().list(session.caller()));
@@ -56,7 +55,6 @@ public final class ConfigCommand {
     @Command(
             name = "show",
             description = "Show the settings of a plugin or service.",
-            footerHeading = "%nExample:%n",
             footer = "  runi config show csv")
     int show(
             @Mixin StandardOptions standard,
@@ -76,7 +74,6 @@ public final class ConfigCommand {
                 "",
                 "Plugin settings apply from the next run; node settings apply immediately."
             },
-            footerHeading = "%nExample:%n",
             footer = {
                 "  runi config set csv batch-rows 1000",
                 "  runi config set retention lineage-days 90"
@@ -103,7 +100,6 @@ public final class ConfigCommand {
     @Command(
             name = "unset",
             description = "Restore the default of a setting, or remove the override of a node.",
-            footerHeading = "%nExample:%n",
             footer = "  runi config unset csv batch-rows --node n2")
     int unset(
             @Mixin StandardOptions standard,
@@ -131,7 +127,6 @@ public final class ConfigCommand {
                 "Repeats a run with both values, and publishes nothing. Exits with"
                         + " status 1 if the rows differ."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi config try my-check extra-words 4")
     int trial(
             @Mixin StandardOptions standard,

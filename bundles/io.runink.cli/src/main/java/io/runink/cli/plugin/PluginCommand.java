@@ -137,7 +137,6 @@ public final class PluginCommand {
     @Command(
             name = "list",
             description = "List installed plugins and those available in the distribution.",
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin list")
     int list(@Mixin StandardOptions standard, @Mixin PageOptions part) {
         PluginList list = plugins().list(session.caller(), part.request());
@@ -156,7 +155,6 @@ public final class PluginCommand {
             name = "show",
             description =
                     "Show what an installed plugin provides, with its options and guarantees.",
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin show postgres")
     int show(
             @Mixin StandardOptions standard,
@@ -180,7 +178,6 @@ public final class PluginCommand {
                         + " contain jars or a Maven repository, or link to a directory that"
                         + " several homes share."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin search csv")
     int search(
             @Mixin StandardOptions standard,
@@ -204,7 +201,6 @@ public final class PluginCommand {
                 "Reports all problems, and exits with status 3 or 4 if the plugin cannot be"
                         + " installed here."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin verify my-source/target/my-source.jar")
     int verify(
             @Mixin StandardOptions standard,
@@ -298,7 +294,6 @@ public final class PluginCommand {
             description =
                     "Restore the build that the last update replaced. Run it again to undo the"
                             + " rollback.",
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin rollback my-source")
     int rollback(
             @Mixin StandardOptions standard,
@@ -310,7 +305,6 @@ public final class PluginCommand {
     @Command(
             name = "remove",
             description = "Remove a plugin. Runs in progress keep it until they finish.",
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin remove io.runink.connector.file")
     int remove(
             @Mixin StandardOptions standard,
@@ -326,7 +320,6 @@ public final class PluginCommand {
                 "Other scenarios continue to use the installed build. Updates do not affect the"
                         + " scenario until you run 'unpin'."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin pin ./my-source-1.0.0.jar --scenario \"Daily orders\"")
     int pin(
             @Mixin StandardOptions standard,
@@ -346,7 +339,6 @@ public final class PluginCommand {
     @Command(
             name = "unpin",
             description = "Unpin a scenario, so that it uses the installed build again.",
-            footerHeading = "%nExample:%n",
             footer = "  runi plugin unpin my-source --scenario \"Daily orders\"")
     int unpin(
             @Mixin StandardOptions standard,

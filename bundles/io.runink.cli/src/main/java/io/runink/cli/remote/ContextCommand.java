@@ -40,7 +40,6 @@ public final class ContextCommand {
     @Command(
             name = "list",
             description = "List the servers and when your sessions expire.",
-            footerHeading = "%nExample:%n",
             footer = "  runi context list")
     int list(@Mixin StandardOptions standard) {
         Contexts all = Contexts.read(file());
@@ -84,7 +83,6 @@ public final class ContextCommand {
     @Command(
             name = "use",
             description = "Select the server that 'runi login' uses when no URL is specified.",
-            footerHeading = "%nExample:%n",
             footer = "  runi context use runink.example.com")
     int use(
             @Mixin StandardOptions standard,
@@ -102,7 +100,6 @@ public final class ContextCommand {
     @Command(
             name = "remove",
             description = "Sign out of a server and remove it from the list.",
-            footerHeading = "%nExample:%n",
             footer = "  runi context remove runink.example.com")
     int remove(
             @Mixin StandardOptions standard,

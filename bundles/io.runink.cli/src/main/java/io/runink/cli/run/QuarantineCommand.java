@@ -98,7 +98,6 @@ public final class QuarantineCommand implements Callable<Integer> {
     @Command(
             name = "show",
             description = "Show a run's rejected rows with their origin, violated rules and state.",
-            footerHeading = "%nExample:%n",
             footer = "  runi quarantine show 01J9 --open --rule price.range")
     int show(
             @Mixin StandardOptions standardOptions,
@@ -195,7 +194,6 @@ public final class QuarantineCommand implements Callable<Integer> {
                 "",
                 "The rows remain in the dead-letter queue, with the reason."
             },
-            footerHeading = "%nExample:%n",
             footer =
                     "  runi quarantine discard 01J9 --rule id.required --reason 'test orders of"
                             + " the shop'")
@@ -225,7 +223,6 @@ public final class QuarantineCommand implements Callable<Integer> {
     @Command(
             name = "withdraw",
             description = "Stop later runs from applying the corrections of replayed rows.",
-            footerHeading = "%nExample:%n",
             footer = "  runi quarantine withdraw 01J9 --rows 3")
     int withdraw(
             @Mixin StandardOptions standardOptions,

@@ -1,6 +1,7 @@
 package io.runink.cli.run;
 
 import io.runink.api.dag.DagArchive;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.cli.command.Folders;
@@ -211,7 +212,9 @@ public final class RunCommand implements Callable<Integer> {
             console.warn(finished.warnings());
             console.error(finished.problems());
             new RunOutputScreen(session).printLast(finished, console.err());
-            if (!console.json()) {
+            boolean task = TaskNode.of(request.archive().dag()).isPresent();
+            if (!console.json()
+                    && !(task && new TaskScreen(session).printSummary(finished.run()))) {
                 screen.end(finished, incremental);
             }
             suggestEngine(request, finished);

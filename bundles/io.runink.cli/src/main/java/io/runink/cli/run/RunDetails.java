@@ -67,6 +67,7 @@ record RunDetails(Session session) {
         } else {
             new RunScreen(console, session.folders()).print(report);
         }
+        new TaskScreen(session).printParts(run);
         console.line("");
         console.line("  scenario: " + run.scenario());
         console.line("  dag:      " + run.dag());

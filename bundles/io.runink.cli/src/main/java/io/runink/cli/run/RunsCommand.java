@@ -42,9 +42,8 @@ import picocli.CommandLine.Parameters;
         addMethodSubcommands = false,
         description = "List, inspect, cancel and retry runs; publish or discard held runs.",
         synopsisSubcommandLabel =
-                "(list | show | rows | log | logs | cancel | retry | decide |"
-                        + " publish | discard |"
-                        + " receipt | repeat | lineage)",
+                "(list | show | rows | log | logs | artifacts | cancel | retry | decide |"
+                        + " publish | discard | receipt | repeat | lineage)",
         footerHeading = "%nExample:%n",
         footer = "  runi runs list")
 public final class RunsCommand {
@@ -91,7 +90,6 @@ public final class RunsCommand {
     @Command(
             name = "show",
             description = "Show a run's row counts per step, outputs and rejected rows.",
-            footerHeading = "%nExample:%n",
             footer = {"  runi runs show 01J9", "  runi runs show 01J9 --wait 10m"})
     int show(
             @Mixin StandardOptions standard,
@@ -147,7 +145,6 @@ public final class RunsCommand {
                 "",
                 "For what its programs and steps printed, use 'runi runs logs'."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runs log 01J9")
     int log(
             @Mixin StandardOptions standard,
@@ -192,13 +189,29 @@ public final class RunsCommand {
     }
 
     @Command(
+            name = "artifacts",
+            description = "List or print the files that a task retained. Requires run.output.",
+            footer = "  runi runs artifacts 01J9 compiled.sql")
+    int artifacts(
+            @Mixin StandardOptions standard,
+            @Mixin RunArgument run,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            description = "Artifact to print (default: list the names).")
+                    @Nullable String name) {
+        new TaskScreen(session).printArtifacts(run.id, name);
+        return 0;
+    }
+
+    @Command(
             name = "cancel",
             description = {
                 "Cancel a running or waiting run.",
                 "",
                 "Its processes are terminated, and none of its outputs are published."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runs cancel 01J9")
     int cancel(@Mixin StandardOptions standard, @Mixin RunArgument run) {
         return finished(runs().cancel(session.caller(), new RunId(run.id)));
@@ -255,7 +268,6 @@ public final class RunsCommand {
                 "",
                 "After 'happened' or 'again', continue with 'runi runs retry'."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runs decide 01J9 approve")
     int decide(
             @Mixin StandardOptions standard,
@@ -284,7 +296,6 @@ public final class RunsCommand {
                         + " show ID' shows why. Publishing replaces the existing outputs, even if"
                         + " a later run wrote them."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runs publish 01J9")
     int publish(@Mixin StandardOptions standard, @Mixin RunArgument run) {
         return finished(runs().publish(session.caller(), new RunId(run.id)));
@@ -293,7 +304,6 @@ public final class RunsCommand {
     @Command(
             name = "discard",
             description = "Discard a held run, or abandon a commit that cannot finish.",
-            footerHeading = "%nExample:%n",
             footer = "  runi runs discard 01J9")
     int discard(@Mixin StandardOptions standard, @Mixin RunArgument run) {
         return finished(runs().discard(session.caller(), new RunId(run.id)));
@@ -350,7 +360,6 @@ public final class RunsCommand {
                 "The repeat uses the same DAG, plugin builds and inputs. Its outputs are compared"
                         + " and discarded; existing outputs are not replaced."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runs repeat 01J9")
     int repeat(
             @Mixin StandardOptions standard,
@@ -363,7 +372,6 @@ public final class RunsCommand {
             name = "lineage",
             description =
                     "Show the source columns that each output column of a run is derived from.",
-            footerHeading = "%nExample:%n",
             footer = "  runi runs lineage 01J9")
     int lineage(@Mixin StandardOptions standard, @Mixin RunArgument run) {
         RunLineage lineage = runs().lineage(session.caller(), new RunId(run.id));

@@ -48,7 +48,6 @@ public final class SlicesCommand {
     @Command(
             name = "list",
             description = "List all slices, oldest first, with statistics for the warm pool.",
-            footerHeading = "%nExample:%n",
             footer = "  runi slices list --json")
     int list(@Mixin StandardOptions standard) {
         SliceList list = session.need(RunService.class).slices(session.caller());
@@ -132,7 +131,6 @@ public final class SlicesCommand {
     @Command(
             name = "show",
             description = "Show a slice's isolation, resource usage and limits.",
-            footerHeading = "%nExample:%n",
             footer = "  runi slices show runink-4711-3")
     int show(
             @Mixin StandardOptions standard,

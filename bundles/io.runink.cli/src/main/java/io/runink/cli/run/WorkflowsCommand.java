@@ -42,7 +42,6 @@ public final class WorkflowsCommand {
     @Command(
             name = "list",
             description = "List unfinished and recent workflows, newest first.",
-            footerHeading = "%nExample:%n",
             footer = "  runi workflows list --json")
     int list(@Mixin StandardOptions standard, @Mixin PageOptions page) {
         WorkflowService.WorkflowList list = workflows().list(session.caller(), page.request());
@@ -53,7 +52,6 @@ public final class WorkflowsCommand {
     @Command(
             name = "show",
             description = "Show the state of each scenario, and why it waits or was skipped.",
-            footerHeading = "%nExample:%n",
             footer = "  runi workflows show 20261220-2012")
     int show(
             @Mixin StandardOptions standard,
@@ -65,7 +63,6 @@ public final class WorkflowsCommand {
     @Command(
             name = "cancel",
             description = "Cancel a workflow's runs, and start no more, not even handlers.",
-            footerHeading = "%nExample:%n",
             footer = "  runi workflows cancel 20261220-2012")
     int cancel(
             @Mixin StandardOptions standard,
@@ -77,7 +74,6 @@ public final class WorkflowsCommand {
     @Command(
             name = "retry",
             description = "Repeat the scenarios that did not complete, or whose inputs changed.",
-            footerHeading = "%nExample:%n",
             footer = "  runi workflows retry 20261220-2012")
     int retry(
             @Mixin StandardOptions standard,

@@ -63,7 +63,6 @@ public final class BarnAdminCommand {
             name = "status",
             description =
                     "Show the Barn's status on this node. Exits with status 1 if it is not ready.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn status --json")
     int status(@Mixin StandardOptions standard) {
         BarnStatus status = cluster().status(session.caller());
@@ -133,7 +132,6 @@ public final class BarnAdminCommand {
     @Command(
             name = "lost",
             description = "List the replicated files that no responding node has.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn lost --forget")
     int lost(
             @Mixin StandardOptions standard,
@@ -147,7 +145,6 @@ public final class BarnAdminCommand {
     @Command(
             name = "store",
             description = "Store replicated files in an S3-compatible object store.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn store s3://s3.example.org/bucket --secret ops/blobs")
     int store(
             @Mixin StandardOptions standard,
@@ -184,7 +181,6 @@ public final class BarnAdminCommand {
     @Command(
             name = "members",
             description = "List the Barn's member nodes.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn members --json")
     int members(@Mixin StandardOptions standard) {
         BarnMembers list = cluster().members(session.caller());
@@ -211,7 +207,6 @@ public final class BarnAdminCommand {
             name = "remove",
             description =
                     "Remove a node permanently. A replacement must join under a different name.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn remove n3")
     int remove(
             @Mixin StandardOptions standard,
@@ -226,7 +221,6 @@ public final class BarnAdminCommand {
             description =
                     "Take a snapshot of this node's state, so that older log entries can be"
                             + " deleted.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn snapshot")
     int snapshot(@Mixin StandardOptions standard) {
         BarnSnapshot snapshot = cluster().snapshot(session.caller());
@@ -237,7 +231,6 @@ public final class BarnAdminCommand {
     @Command(
             name = "backup",
             description = "Back up the Barn, the decision log and the home's files to a new file.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn backup barn.backup --encrypt")
     int backup(
             @Mixin StandardOptions standard,
@@ -259,7 +252,6 @@ public final class BarnAdminCommand {
             name = "verify",
             description =
                     "Check a backup without restoring it. Exits with status 1 if it is incomplete.",
-            footerHeading = "%nExample:%n",
             footer = "  runi barn verify barn.backup")
     int verify(
             @Mixin StandardOptions standard,
@@ -295,7 +287,6 @@ public final class BarnAdminCommand {
                 "The home is standalone afterward; run 'runi server init' to start a new cluster"
                         + " from it."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi barn restore barn.backup")
     int restore(
             @Mixin StandardOptions standard,
@@ -320,7 +311,6 @@ public final class BarnAdminCommand {
                         + " its next start.",
                 "Use this after disk damage. The server must be stopped."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi barn rebuild && runi server start")
     int rebuild(@Mixin StandardOptions standard) {
         ReplacedBarn result = cluster().rebuild(session.caller());

@@ -70,7 +70,6 @@ public final class NodesCommand {
     @Command(
             name = "list",
             description = "List nodes with their status and load.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes list --json")
     int list(@Mixin StandardOptions standard) {
         NodeList list = service().list(session.caller());
@@ -123,7 +122,6 @@ public final class NodesCommand {
     @Command(
             name = "show",
             description = "Show a node's capabilities and current runs.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes show n2")
     int show(
             @Mixin StandardOptions standard,
@@ -170,7 +168,6 @@ public final class NodesCommand {
                         + " nodes, unless their files exist only on this node or they modify"
                         + " external systems."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes drain n2 --within 5m --wait")
     int drain(
             @Mixin StandardOptions standard,
@@ -213,7 +210,6 @@ public final class NodesCommand {
     @Command(
             name = "resume",
             description = "Resume assigning runs to a drained node.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes resume n2")
     int resume(
             @Mixin StandardOptions standard,
@@ -233,7 +229,6 @@ public final class NodesCommand {
                 "Its files are considered lost. Use 'runi barn remove' to also remove it from the"
                         + " Barn."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes forget n2")
     int forget(
             @Mixin StandardOptions standard,
@@ -255,7 +250,6 @@ public final class NodesCommand {
     @Command(
             name = "restrict",
             description = "Restrict all workers to the runs that are assigned to them.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes restrict")
     int restrict(
             @Mixin StandardOptions standard,
@@ -279,7 +273,6 @@ public final class NodesCommand {
     @Command(
             name = "token",
             description = "Create a token with which one node can join. Treat it as a password.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes token --role voter --out token")
     int token(
             @Mixin StandardOptions standard,
@@ -330,7 +323,6 @@ public final class NodesCommand {
     @Command(
             name = "tokens",
             description = "List join tokens, without their secrets.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes tokens")
     int tokens(@Mixin StandardOptions standard) {
         JoinTokenList list = cluster().tokens(session.caller());
@@ -346,7 +338,6 @@ public final class NodesCommand {
     @Command(
             name = "revoke",
             description = "Revoke a join token or the invitation. Nodes that used it remain.",
-            footerHeading = "%nExample:%n",
             footer = "  runi nodes revoke 3f9c01b27a44")
     int revoke(
             @Mixin StandardOptions standard,

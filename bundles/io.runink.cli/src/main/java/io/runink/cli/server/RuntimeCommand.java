@@ -49,7 +49,6 @@ public final class RuntimeCommand {
                 "Reads runtimes/NAME.yml (conda) or runtimes/NAME.txt (pip), and writes"
                         + " runtimes/NAME.lock."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi runtime lock ml")
     int lock(
             @Mixin StandardOptions standard,
@@ -61,7 +60,6 @@ public final class RuntimeCommand {
     @Command(
             name = "build",
             description = "Build a locked runtime on this node, instead of during its first run.",
-            footerHeading = "%nExample:%n",
             footer = "  runi runtime build ml")
     int build(
             @Mixin StandardOptions standard,
@@ -74,7 +72,6 @@ public final class RuntimeCommand {
     @Command(
             name = "list",
             description = "List the runtimes of the workspace, and those built on this node.",
-            footerHeading = "%nExample:%n",
             footer = "  runi runtime list")
     int list(@Mixin StandardOptions standard) {
         RuntimeList list = service().list(session.caller());

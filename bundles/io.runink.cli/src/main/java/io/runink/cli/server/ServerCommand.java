@@ -57,7 +57,6 @@ public final class ServerCommand {
     @Command(
             name = "init",
             description = "Initialize and start this home as the first node of a cluster.",
-            footerHeading = "%nExample:%n",
             footer = "  runi server init --listen 127.0.0.1:7411")
     int init(
             @Mixin StandardOptions standard,
@@ -109,7 +108,6 @@ public final class ServerCommand {
     @Command(
             name = "join",
             description = "Join this home to a cluster and start it. The home must be empty.",
-            footerHeading = "%nExample:%n",
             footer = "  runi server join token --name n2 --listen 127.0.0.1:7412")
     int join(
             @Mixin StandardOptions standard,
@@ -180,7 +178,6 @@ public final class ServerCommand {
                 "Scenarios can read the file there. This command is for remote clients; select"
                         + " the server with --server."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi server put orders.csv --herd finance --name in/orders.csv")
     int put(
             @Mixin StandardOptions standard,
@@ -217,7 +214,6 @@ public final class ServerCommand {
                 "",
                 "Its files must be in its herd's directory, 'herds/NAME'."
             },
-            footerHeading = "%nExample:%n",
             footer = "  runi server record dags/orders.jar")
     int record(
             @Mixin StandardOptions standard,

@@ -13,6 +13,9 @@ import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunResult;
 import io.runink.service.run.RunService;
 import io.runink.service.run.RunService.RetryRequest;
+import io.runink.service.run.RunService.RunArtifact;
+import io.runink.service.run.RunService.RunArtifactList;
+import io.runink.service.run.RunService.RunArtifactQuery;
 import io.runink.service.run.RunService.RunId;
 import io.runink.service.run.RunService.RunLineage;
 import io.runink.service.run.RunService.RunList;
@@ -87,6 +90,18 @@ final class RunRoutes {
                                     RunService::output,
                                     RunOutputQuery.class,
                                     RunOutputPage.class),
+                    RUNS.get("runs/{id}/artifacts", "listRunArtifacts", "List a run's artifacts")
+                            .calls(
+                                    RUN_OUTPUT,
+                                    RunService::artifacts,
+                                    RunId.class,
+                                    RunArtifactList.class),
+                    RUNS.get("runs/{id}/artifacts/{name}", "getRunArtifact", "Get a run's artifact")
+                            .calls(
+                                    RUN_OUTPUT,
+                                    RunService::artifact,
+                                    RunArtifactQuery.class,
+                                    RunArtifact.class),
                     RUNS.get("runs/{id}/rows", "previewRunOutput", "Preview an output of a run")
                             .accepts("output", "limit", "profile")
                             .calls(
