@@ -72,6 +72,7 @@ public final class DbtWorkspace {
 
     public GeneratedProject write(MissingHerd missing) {
         notes.addAll(database.notes);
+        notes.add("If the project calls env_var(), add those variables to the task's env=[…].");
         project.installation().ifPresent(next::add);
         Herd herd = herd(missing.name());
         Environment environment = herd.environment();
@@ -257,7 +258,7 @@ public final class DbtWorkspace {
                         .filter(it -> Files.exists(root.resolve(it)))
                         .findFirst()
                         .orElse(stem + ".txt");
-        file(name, "dbt-core>=1.11,<1.12\ndbt-" + database.adapter + "\nsqlglot\n");
+        file(name, "dbt-core>=1.11,<1.12\ndbt-" + database.adapter + "\nsqlglot>=28,<29\n");
         if (kept.contains(shown(name))) {
             notes.add(shown(name) + " must provide dbt-core 1.11, the adapter and sqlglot.");
         }
