@@ -1,6 +1,6 @@
 /** The state of tasks in the Barn, and the decisions that change it. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.api.task;
 

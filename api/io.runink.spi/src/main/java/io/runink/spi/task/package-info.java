@@ -1,6 +1,6 @@
 /** Interfaces for tasks, which are sources with an effect outside of a run's commit. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.spi.task;
 

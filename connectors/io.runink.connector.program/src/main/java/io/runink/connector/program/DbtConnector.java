@@ -25,7 +25,7 @@ import java.io.IOException;
             "dbt.select=texts::the nodes to include",
             "dbt.exclude=texts::the nodes to omit",
             "dbt.vars=texts::project variables, each as NAME=VALUE",
-            "dbt.threads=number::the number of nodes that run at once",
+            "dbt.threads=number:1..99:the number of nodes that run at once",
             "dbt.full-refresh=choice:true|false:whether to rebuild incremental models",
             "dbt." + ProgramOptions.RUNTIME,
             "dbt." + ProgramOptions.FILES,
