@@ -4309,6 +4309,7 @@ export interface components {
             };
         };
         PersonalDataColumn: {
+            assumed: boolean;
             column: string;
             contract: string;
             dataset: string;
