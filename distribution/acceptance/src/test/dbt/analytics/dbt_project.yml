@@ -6,3 +6,5 @@ models:
   analytics:
     +materialized: table
 on-run-end: "select raw.gate('hook'), 1 / {{ schemas | select('eq', 'mart') | list | length }}"
+flags:
+  source_freshness_run_project_hooks: false

@@ -276,7 +276,7 @@ final class DbtIT {
     /** PrefectHQ/prefect#19708: the parent of {@code contacts} is ephemeral. */
     private static void assertLabelsFollowTheColumns() {
         assertThat(
-                        herd.run(
+                        runi.run(
                                         "lineage",
                                         "postgres://localhost:"
                                                 + server.port()
