@@ -115,7 +115,7 @@ public final class BackupWriter implements AutoCloseable {
         files(FileBatch.FILES_MAX);
     }
 
-    /** Adds files as entries of their own up to a number, and then in batches of that size. */
+    /** Adds files as separate entries up to a number, and then in batches of that size. */
     public void files(int batchSize) throws IOException {
         for (String directory : Manifest.DIRECTORIES) {
             Iterator<String> paths =

@@ -223,7 +223,7 @@ final class DbtIT {
                 .as(result.out() + runi.run("runs", "logs", run).out())
                 .containsExactly("RNK-PROGRAM-010");
         assertThat(result.out())
-                .contains("model 'flaky'", "test 'unique_orders' (1 row)")
+                .contains("model 'flaky'", "runs logs " + run, "test 'unique_orders' (1 row)")
                 .doesNotContain(EMAIL);
         // kestra-io/kestra#17055: skipped nodes. dbt-labs/dbt-core#11114: a partial success.
         assertThat(executed(run))

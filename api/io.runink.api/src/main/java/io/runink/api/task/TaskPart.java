@@ -102,7 +102,7 @@ public record TaskPart(
         }
     }
 
-    /** What a retry knows about a part of an earlier attempt. */
+    /** The status and state of a part in an earlier attempt. */
     @PluginApi
     public record Progress(Status status, String state) {}
 

@@ -88,9 +88,9 @@ public final class Reports {
                 done ? outputs(archive, assignment, slices) : List.of(),
                 done ? dlq(archive, assignment, slices, figures) : null,
                 Math.max(0, took.toMillis()),
-                terms.translate(problems),
+                named(terms.translate(problems), assignment.run()),
                 rules,
-                terms.translate(warnings),
+                named(terms.translate(warnings), assignment.run()),
                 stages,
                 RunReport.RuleTime.longest(each(slices, SliceMessage.Prepared::ruleTimes)),
                 inputs(archive, assignment, slices),
@@ -375,5 +375,16 @@ public final class Reports {
     private static String fileUri(Assignment assignment, String node) {
         String uri = assignment.uris().getOrDefault(node, "");
         return DatasetUri.file(uri).map(it -> it.path().toUri().toString()).orElse(uri);
+    }
+
+    /** A plugin does not know its run, so its remedies have a placeholder for the ID. */
+    private static List<Problem> named(List<Problem> problems, String run) {
+        List<Problem> all = new ArrayList<>();
+        for (Problem it : problems) {
+            String remedy =
+                    it.remedy().replaceAll("('runi runs (logs|show)) ID'", "$1 " + run + "'");
+            all.add(new Problem(it.code(), it.type(), it.exit(), it.place(), it.message(), remedy));
+        }
+        return all;
     }
 }

@@ -176,7 +176,7 @@ public final class PlaceholderCheck {
         }
     }
 
-    /** Reports the unknown placeholders of a text, as warnings if they can be literal. */
+    /** Reports the unknown placeholders of a string, as warnings if they can be literal. */
     public void undeclared(SourceText text, boolean literal) {
         references(ParameterSyntax.TEXT, text.text())
                 .filter(it -> !declared.contains(it.name()))

@@ -49,7 +49,7 @@ public final class Job {
 
     private final RunDefinition definition;
 
-    /** What its DAG says. Unlike the footprint, this does not change with a run. */
+    /** The datasets in its DAG. Unlike the footprint, they do not change with a run. */
     final Footprint declared;
 
     private Footprint footprint;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * The parts of a run's task, stored beside its lineage. Each line is a part as JSON, and replaces
- * any earlier line with the same ID.
+ * The parts of a run's task, stored with its lineage. Each line is a part as JSON, and replaces any
+ * earlier line with the same ID.
  */
 public record PartFile(Path path) {
 
