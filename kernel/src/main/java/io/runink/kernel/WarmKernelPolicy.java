@@ -60,6 +60,13 @@ final class WarmKernelPolicy {
                     "USER",
                     "XDG_CONFIG_HOME");
 
+    /** Without these, a runtime would come from the public indexes instead of the user's. */
+    private static final Pattern PACKAGE_SOURCES =
+            Pattern.compile(
+                    "PIP_.*|(CONDA|MAMBA)(RC|_CHANNEL_ALIAS|_SSL_VERIFY)|(?i:(https?|no)_proxy)"
+                            + "|RUNI_(MICROMAMBA|CONDA_CHANNELS|PACKAGE_HOSTS)"
+                            + "|NETRC|SSL_CERT_FILE|XDG_CONFIG_DIRS");
+
     private final Home home;
     private final Distribution distribution;
     private final Map<String, String> environment;
@@ -83,7 +90,10 @@ final class WarmKernelPolicy {
     /** Returns the variables that a kernel inherits from the process that starts it. */
     static Map<String, String> known(Map<String, String> environment) {
         return environment.entrySet().stream()
-                .filter(it -> VARIABLES.contains(it.getKey()) || it.getKey().startsWith(TELEMETRY))
+                .filter(it ->
+                        VARIABLES.contains(it.getKey())
+                                || it.getKey().startsWith(TELEMETRY)
+                                || PACKAGE_SOURCES.matcher(it.getKey()).matches())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

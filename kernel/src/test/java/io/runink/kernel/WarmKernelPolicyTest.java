@@ -119,4 +119,18 @@ final class WarmKernelPolicyTest {
         Files.createFile(home.lock());
         assertThat(life.homeless()).isTrue();
     }
+
+    @Test
+    void inheritsTheSourcesOfPackages() {
+        Map<String, String> sources =
+                Map.of(
+                        "PIP_NO_INDEX",
+                        "1",
+                        "CONDA_CHANNEL_ALIAS",
+                        "file:///mirror",
+                        "HTTPS_PROXY",
+                        "");
+
+        assertThat(WarmKernelPolicy.known(sources)).isEqualTo(sources);
+    }
 }
