@@ -71,7 +71,9 @@ function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
   const use = writer ?? of.readers[0];
   const dag = useAnswer<Dag>(use ? `dags/${encodeURIComponent(use.dag)}` : null, true).data;
   const node = dag?.nodes.find((it) => it.name === use?.node);
-  const fields = dag?.contracts.find((it) => node && "contract" in node && it.name === node.contract);
+  // The contract of a task describes its result, and none of its datasets.
+  const task = node !== undefined && "options" in node && "@task" in node.options;
+  const fields = task ? undefined : dag?.contracts.find((it) => node && "contract" in node && it.name === node.contract);
   const pipeline = useAnswer<Schemas["PipelineDetail"]>(use ? withQuery(`pipelines/${encodeURIComponent(use.pipeline)}`, { herd: of.herd }) : null).data;
   const last = writer?.lastRun ? `runs/${encodeURIComponent(writer.lastRun)}` : null;
   const run = useAnswer<RunDetail>(last, true).data;

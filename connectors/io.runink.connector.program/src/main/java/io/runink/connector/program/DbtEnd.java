@@ -64,7 +64,7 @@ enum DbtEnd {
                         .map(DbtEnd::describe)
                         .toList();
         long skipped = parts.stream().filter(it -> it.status() == TaskPart.Status.SKIPPED).count();
-        return "dbt failed"
+        return "the dbt task failed"
                 + (detail.isEmpty() ? "" : " with " + detail)
                 + (failed.isEmpty()
                         ? ""
@@ -72,7 +72,7 @@ enum DbtEnd {
                 + (failed.size() > NAMED_MAX ? " and " + (failed.size() - NAMED_MAX) + " more" : "")
                 + (skipped == 0
                         ? ""
-                        : ", and skipped " + skipped + (skipped == 1 ? " node" : " nodes"));
+                        : ", and skipped " + skipped + (skipped == 1 ? " part" : " parts"));
     }
 
     /** Returns the warning for the checks that have found something without failing. */
