@@ -118,6 +118,19 @@ final class NewDbtProjectTest {
     }
 
     @Test
+    void theRoleAndTheSearchPathAreRetained() {
+        write(
+                "profiles.yml",
+                PROFILE.replace(
+                        "\"other\": \"hidden\"", "\"role\": \"Owner\", \"search_path\": \"a, b\""));
+
+        assertThat(cli.run("new", ".").out()).doesNotContain("Not taken");
+        assertThat(file("features/my-shop.dsl"))
+                .content()
+                .contains("env=[\"PGOPTIONS=-c role=owner -c search_path=a,b\"]");
+    }
+
+    @Test
     void existingFilesAreUnchanged() {
         write("herd/own.herd", "id = \"own\"");
         write("runtimes/dbt.yml", "mine");

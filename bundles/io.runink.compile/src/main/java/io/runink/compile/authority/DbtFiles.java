@@ -5,6 +5,7 @@ import io.runink.api.scenario.PathSyntax;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.compile.scenario.WorkspaceFile;
 import io.runink.compile.scenario.WorkspaceFile.Refused;
+import io.runink.support.EnvVarCalls;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -69,11 +69,6 @@ final class DbtFiles {
                     "out",
                     "runtimes",
                     "secrets");
-
-    private static final Pattern ENV_VAR =
-            Pattern.compile(
-                    "\\{\\{\\s*env_var\\(\\s*['\"](\\w+)['\"]\\s*"
-                            + "(?:,\\s*['\"]([^'\"]*)['\"]\\s*)?\\)\\s*}}");
 
     /**
      * The result, which has no contents because the compiler's cache retains it.
@@ -258,13 +253,7 @@ final class DbtFiles {
     /** Replaces the calls of {@code env_var}. The result has a brace if it is not a constant. */
     private Path rendered(Object setting) {
         String text = setting instanceof String it ? it : "{}";
-        return PathSyntax.parse(
-                ENV_VAR.matcher(text)
-                        .replaceAll(it -> {
-                            String otherwise = Objects.requireNonNullElse(it.group(2), it.group());
-                            return Matcher.quoteReplacement(
-                                    variables.getOrDefault(it.group(1), otherwise));
-                        }));
+        return PathSyntax.parse(EnvVarCalls.render(text, variables).orElse(text));
     }
 
     /** Reports a directory that a program cannot receive, without examining other places. */

@@ -160,14 +160,47 @@ final class DbtDatabase {
                             ? target.required("sslmode")
                             : project.variable("PGSSLMODE").orElse("prefer"));
         }
+        List<String> session = session(output);
         List<String> omitted =
-                output.keys().stream().filter(CONVERTED.asMatchPredicate().negate()).toList();
+                output.keys().stream()
+                        .filter(CONVERTED.asMatchPredicate().negate())
+                        .filter(it -> !session.contains(it))
+                        .toList();
         if (!omitted.isEmpty()) {
             notes.add(
                     "Not taken from the profile: "
                             + String.join(", ", omitted)
                             + ". If you need them, replace 'schema' with profiles=\"FILE\".");
         }
+    }
+
+    /**
+     * Passes the settings of the session through libpq, and returns their keys. Unlike dbt's {@code
+     * SET ROLE}, libpq does not fold or unquote a name, so only plain values are converted.
+     */
+    private List<String> session(DbtSetting output) {
+        Map<String, String> settings = new TreeMap<>();
+        for (String key : List.of("role", "search_path")) {
+            output.get(key)
+                    .text()
+                    .filter(it -> it.matches("\\w+( *, *\\w+)*"))
+                    .ifPresent(it ->
+                            settings.put(
+                                    key,
+                                    "-c "
+                                            + key
+                                            + "="
+                                            + it.replace(" ", "").toLowerCase(Locale.ROOT)));
+        }
+        if (!settings.isEmpty()) {
+            arguments.put(
+                    "env",
+                    "["
+                            + ScenarioTags.quoted(
+                                    "PGOPTIONS=" + String.join(" ", settings.values()))
+                            + "]");
+        }
+        return List.copyOf(settings.keySet());
     }
 
     private void password(DbtSetting setting) {

@@ -1,23 +1,15 @@
 package io.runink.preview.dbt;
 
+import io.runink.support.EnvVarCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A value in one of dbt's YAML files. Of Jinja, only {@code env_var} is evaluated. */
 final class DbtSetting {
-
-    private static final Pattern ENV_VAR =
-            Pattern.compile(
-                    "\\{\\{-?\\s*env_var\\(\\s*['\"](\\w+)['\"]\\s*"
-                            + "(?:,\\s*(['\"]?)([^'\"()]*)\\2\\s*)?\\)"
-                            + "(?:\\s*\\|\\s*(?:int|as_number|as_text))*\\s*-?}}");
-    private static final Pattern JINJA = Pattern.compile("\\{[{%#]");
 
     private final @Nullable Object value;
     private final Map<String, String> variables;
@@ -56,15 +48,6 @@ final class DbtSetting {
                     ? Optional.of(String.valueOf(value))
                     : Optional.empty();
         }
-        Matcher calls = ENV_VAR.matcher(written);
-        if (calls.results()
-                        .anyMatch(it -> it.group(3) == null && !variables.containsKey(it.group(1)))
-                || JINJA.matcher(calls.replaceAll("")).find()) {
-            return Optional.empty();
-        }
-        String text =
-                calls.replaceAll(it ->
-                        Matcher.quoteReplacement(variables.getOrDefault(it.group(1), it.group(3))));
-        return Optional.of(text).filter(it -> !it.isEmpty());
+        return EnvVarCalls.render(written, variables).filter(it -> !it.isEmpty());
     }
 }
