@@ -1,6 +1,7 @@
 package io.runink.compliance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
@@ -54,6 +55,7 @@ final class PartLabelsTest {
 
     @TempDir Path root;
     private ComplianceFixture bench;
+    private String version = "";
     private final Map<Path, Dag> dags = new HashMap<>();
 
     @BeforeEach
@@ -127,7 +129,7 @@ final class PartLabelsTest {
                         new TreeMap<>()));
     }
 
-    /** Each run has its own version. */
+    /** By default, each run has its own version. */
     private RunRecord run(String name, RunStatus status) {
         int number = bench.runs.records.size();
         RunRecord run =
@@ -135,7 +137,7 @@ final class PartLabelsTest {
                         "20260101-060000-" + number,
                         "inn",
                         name,
-                        "sha256:" + Sha256.hex("" + number),
+                        "sha256:" + Sha256.hex(version.isEmpty() ? "" + number : version),
                         List.of(),
                         ComplianceFixture.START.plusSeconds(number),
                         status,
@@ -284,6 +286,24 @@ final class PartLabelsTest {
         assertThat(PartCopies.latest(bench.context(), "inn").of(DB + "guests", "email"))
                 .containsExactly(new Copies.Copy(DB + "a", "x", false));
         assertThat(PartCopies.latest(bench.context(), "farm").of(DB + "guests", "email")).isEmpty();
+    }
+
+    @Test
+    void anAdmissionFailsIfPartsAreDamaged() throws IOException {
+        Files.writeString(build(RunStatus.COMPLETED, "a guests x=email"), "{\n");
+
+        assertThatThrownBy(() -> PartCopies.latest(bench.context(), "inn"))
+                .hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void anAdmissionSeesTheTablesOfEachRunOfOneVersion() throws IOException {
+        version = "same";
+        build(RunStatus.FAILED, "a guests x=email");
+        build(RunStatus.FAILED, "b guests x=email");
+
+        assertThat(PartCopies.latest(bench.context(), "inn").readers(DB + "guests"))
+                .containsOnly(DB + "a", DB + "b");
     }
 
     @Test

@@ -1,21 +1,25 @@
 package io.runink.servicekit.history;
 
-import io.runink.api.error.RuninkException;
 import io.runink.api.flow.DatasetLabel.Copies;
+import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +32,9 @@ public final class PartCopies {
     public static final Comparator<RunRecord> OLDEST_FIRST =
             Comparator.comparing(PartCopies::began).thenComparing(RunRecord::run);
 
+    /** Most runs repeat the tables of others. Reading them all would delay every admission. */
+    private static final PartDatasets.Cache DATASETS = new PartDatasets.Cache();
+
     private final Copies copies = new Copies();
 
     /** When the runs that wrote each table ended. */
@@ -37,45 +44,73 @@ public final class PartCopies {
 
     /** Returns the IDs of the runs, in all herds, whose parts this home has. */
     public static Set<String> stored(ServiceContext context) {
-        return Stream.ofNullable(
-                        FileKind.LINEAGE
-                                .in(context.kernel().home())
-                                .resolve(PartFile.DIRECTORY)
-                                .toFile()
-                                .list())
-                .flatMap(Stream::of)
-                .filter(it -> it.endsWith(PartFile.ENDING))
-                .map(it -> it.substring(0, it.length() - PartFile.ENDING.length()))
+        Path directory = FileKind.LINEAGE.in(context.kernel().home()).resolve(PartFile.DIRECTORY);
+        return runs(Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of));
+    }
+
+    private static Set<String> runs(Stream<String> files) {
+        return files.filter(it -> it.endsWith(PartFile.ENDING))
+                .map(it ->
+                        it.substring(
+                                it.lastIndexOf('/') + 1, it.length() - PartFile.ENDING.length()))
                 .collect(Collectors.toSet());
     }
 
     /**
-     * Reads a herd's last run of each DAG and status, whatever the caller may see. Reading all runs
-     * would delay every admission. Unreadable parts cause a warning.
+     * Reads the runs that describe the tables of a herd, whatever the caller may see. Throws if the
+     * parts of one are unavailable, because its tables would otherwise have no labels.
      */
     public static Copies latest(ServiceContext context, String herd) {
-        boolean _ = context.files().isCurrent(FileKind.LINEAGE);
+        Set<String> awaited =
+                runs(context.replica().sync().stream().filter(FileKind.LINEAGE::contains));
+        Set<String> ids = new HashSet<>(stored(context));
+        ids.addAll(awaited);
         PartCopies all = new PartCopies();
-        Set<String> ids = stored(context);
-        Map<List<Object>, RunRecord> latest = new HashMap<>();
-        if (!ids.isEmpty()) {
-            new StoredRuns(context)
-                    .find(ids)
-                    .filter(it -> it.herd().equals(herd))
-                    .forEach(it ->
-                            latest.merge(
-                                    List.of(it.dagDigest(), it.status()),
-                                    it,
-                                    BinaryOperator.maxBy(OLDEST_FIRST)));
+        if (ids.isEmpty()) {
+            return all.copies;
         }
-        for (RunRecord run : latest.values().stream().sorted(OLDEST_FIRST).toList()) {
-            try {
-                all.add(run, ReportedParts.of(context, run.run()));
-            } catch (RuninkException e) {
-                context.caller().listener().warn(e.problems());
-            }
+        List<RunRecord> runs =
+                lastOfEach(
+                        new StoredRuns(context).find(ids).filter(it -> it.herd().equals(herd)),
+                        PartCopies::work);
+        // The parts of a running task are often in transit, and the previous copy will do.
+        runs.stream()
+                .filter(it -> it.status().ended() && awaited.contains(it.run()))
+                .forEach(it ->
+                        context.files().require(FileKind.LINEAGE, it.run() + PartFile.ENDING));
+        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        for (RunRecord run :
+                lastOfEach(
+                        runs.stream(),
+                        it -> {
+                            PartDatasets used = DATASETS.in(lineage, it.run());
+                            return List.of(
+                                    it.dagDigest(),
+                                    it.status(),
+                                    used.inputs(),
+                                    used.outputs(),
+                                    used.built());
+                        })) {
+            all.add(run, ReportedParts.in(lineage, run.run()));
         }
         return all.copies;
+    }
+
+    /** Parameters can select other tables, and each failure can leave other ones. */
+    private static Object work(RunRecord run) {
+        return run.status() == RunStatus.COMPLETED
+                ? List.of(run.dagDigest(), run.partition(), Bindings.of(run))
+                : run.run();
+    }
+
+    private static List<RunRecord> lastOfEach(
+            Stream<RunRecord> runs, Function<RunRecord, Object> key) {
+        return runs
+                .collect(Collectors.toMap(key, it -> it, BinaryOperator.maxBy(OLDEST_FIRST)))
+                .values()
+                .stream()
+                .sorted(OLDEST_FIRST)
+                .toList();
     }
 
     public Copies copies() {

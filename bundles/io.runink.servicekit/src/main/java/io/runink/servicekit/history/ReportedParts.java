@@ -1,9 +1,11 @@
 package io.runink.servicekit.history;
 
+import io.runink.api.error.Location;
+import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
+import io.runink.service.ServiceError;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
 import java.io.IOException;
@@ -27,7 +29,13 @@ public final class ReportedParts {
         try {
             return file.read(Json::read);
         } catch (IOException e) {
-            throw AtomicFile.unreadable(file.path().toString(), e);
+            throw new RuninkException(
+                    ServiceError.UNREADABLE.at(
+                            Location.of(file.path().toString()),
+                            "the parts of run '" + run + "' cannot be read",
+                            "restore the file from a backup, or run the scenario again and then"
+                                    + " delete the file"),
+                    e);
         }
     }
 
