@@ -22,6 +22,7 @@ import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.ServiceError;
+import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.RefreshError;
@@ -65,7 +66,8 @@ public final class DefaultRefreshService implements RefreshService {
                 new StateReader(
                         services,
                         services.lazy(Triggers.class),
-                        services.lazy(QuarantineService.class));
+                        services.lazy(QuarantineService.class),
+                        services.lazy(ErasureLog.class));
         if (services.kernel().server()) {
             background.execute(
                     new StateMonitor(

@@ -96,6 +96,7 @@ final class DbtIT {
                 """
                 import io.runink.api.*;
                 @Contract(id = "customer", version = "1.0.0")
+                @Label(name = "subject-key", value = "id")
                 record Customer(long id, @Pii String email) {}
                 """);
         runi.write("customers.csv", "id,email\n1," + EMAIL + "\n");
@@ -215,7 +216,24 @@ final class DbtIT {
                 .contains(firstDay.plusDays(1).toString());
         assertLabelsFollowTheColumns();
         assertThat(execute("diff", "-r", FILES + "/analytics", "analytics")).isEmpty();
-    }
+assertAnErasureCoversModelsAndMessages(id(first)); }
+
+private static void assertAnErasureCoversModelsAndMessages(String failed) throws Exception {
+// As with a database source, the erasure cannot learn the values that dbt has quoted.
+runi.write("customers.csv", "id,email\n");
+assertThat(erase()).contains("mart.contacts", "the output and artifacts of 'Model'");
+assertThat(runi.run("runs", "logs", failed).out()).contains(EMAIL);
+assertThat(herd.run("datasets", "status").out()).containsPattern("mart.contacts .* outdated +it was built before erasure");
+
+herd.strict().apply();
+assertThat(erase()).contains("mart.contacts").doesNotContain("the output and artifacts");
+assertThat(runi.run("runs", "logs", failed).exits(0).out() + runi.run("runs", "artifacts", failed, "run_results.json").exits(0).out()).doesNotContain(EMAIL);
+}
+
+private static String erase() {
+String request = herd.run("compliance", "erase", "1", "--request", "--json").json().path("request").asText();
+return runi.run("compliance", "approve", request, "--json").out();
+}
 
     private static void assertFailuresAreReported(Runi.Result result) throws IOException {
         String run = id(result);

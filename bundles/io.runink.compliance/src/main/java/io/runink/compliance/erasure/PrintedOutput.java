@@ -9,6 +9,8 @@ import io.runink.compliance.cluster.ReplicatedFiles;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
+import io.runink.compliance.pipeline.PartOutputs;
+import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,28 +47,22 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
     private static final String OVERWRITES =
             ". It also irreversibly overwrites all that a run printed if that run wrote or rejected"
-                    + " rows of the person, and an input file has since been modified or removed";
+                    + " rows of the person, and an input file has since been modified or removed,"
+                    + " or if the parts of its task have read personal data";
 
     /** Returns the assumption of a plan by location; empty if nothing was printed. */
     Map<String, String> assumption() {
-        Set<String> herds = Set.copyOf(pipelines.herds());
-        boolean elsewhere = context.files().isPartial(FileKind.LOGS);
-        PastRuns runs = new PastRuns(context);
-        List<String> logged =
-                Stream.ofNullable(directory().toFile().list()).flatMap(Stream::of).toList();
+        Set<String> tasks = new PersonalOutputs(context, pipelines).partReaders();
         boolean printed =
-                (elsewhere
-                                ? runs.latestOfEach().stream()
-                                : runs.find(logged).filter(it -> !files(it).isEmpty()))
-                        .filter(it ->
-                                herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL)
-                        .anyMatch(this::personal);
+                printing().anyMatch(it -> tasks.contains(PartOutputs.pipeline(it)) || personal(it));
         return printed
                 ? Map.of(
                         DatasetName.of(directory()).uri(),
                         "steps may have printed personal values, and an approved erasure finds"
                                 + " only those that source files still have"
-                                + (herds.stream().anyMatch(this::strict) ? OVERWRITES : ""))
+                                + (pipelines.herds().stream().anyMatch(this::strict)
+                                        ? OVERWRITES
+                                        : ""))
                 : Map.of();
     }
 
@@ -90,10 +87,61 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
         return new Erasure.Deleted("text", directory().toString(), lines);
     }
 
-    /** The messages of a task can quote the rows of the tables that its parts read. */
+    /**
+     * Covers the tasks whose parts have read personal data. Their messages quote rows whenever a
+     * statement fails, and neither the values of tables nor derived values can be searched for.
+     *
+     * @param held whether a legal hold applies to any rows of the person
+     * @param left receives the output that is not overwritten
+     */
+    Erasure.Deleted eraseQuoted(String herd, boolean held, Consumer<Erasure.Left> left)
+            throws IOException {
+        Set<String> tasks = new PersonalOutputs(context, pipelines).partReaders();
+        List<RunRecord> runs =
+                tasks.isEmpty()
+                        ? List.of()
+                        : printing()
+                                .filter(it -> tasks.contains(PartOutputs.pipeline(it)))
+                                .toList();
+        int lines = 0;
+        if (strict(herd) && !held && !context.files().isPartial(FileKind.LOGS)) {
+            for (RunRecord run : runs) {
+                lines += overwrite(run);
+            }
+        } else {
+            String why =
+                    "its task may have quoted rows, which remain until the logs expire"
+                            + (strict(herd)
+                                    ? ""
+                                    : "; with possible-exposures = \"approve\", an erasure overwrites them");
+            runs.stream()
+                    .map(RunRecord::scenario)
+                    .distinct()
+                    .sorted()
+                    .forEach(it ->
+                            left.accept(
+                                    Erasure.Left.unsearched(
+                                            "the output and artifacts of '" + it + "'", why)));
+        }
+        return new Erasure.Deleted("text", directory().toString(), lines);
+    }
+
+    /** Returns the runs that have output. If another node may have some, any run counts. */
+    private Stream<RunRecord> printing() {
+        boolean elsewhere = context.files().isPartial(FileKind.LOGS);
+        PastRuns runs = new PastRuns(context);
+        List<String> logged =
+                Stream.ofNullable(directory().toFile().list()).flatMap(Stream::of).toList();
+        Set<String> herds = Set.copyOf(pipelines.herds());
+        return (elsewhere
+                        ? runs.latestOfEach().stream()
+                        : runs.find(logged).filter(it -> !files(it).isEmpty()))
+                .filter(it -> herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL);
+    }
+
     private boolean personal(RunRecord run) {
         Dag dag = PipelineRun.storedDag(context, run);
-        return dag == null || EarlierRuns.personal(dag) || pipelines.parts().wrote(run);
+        return dag == null || EarlierRuns.personal(dag);
     }
 
     private boolean strict(String herd) {

@@ -16,6 +16,8 @@ import io.runink.support.home.FileKind;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +47,9 @@ public final class PartOutputs {
 
     /** The latest run without a record that read each dataset. Its herd is unknown. */
     private final Map<String, String> unrecorded = new TreeMap<>();
+
+    /** The datasets that the parts of each pipeline have read, including its checks. */
+    private final Map<String, Set<String>> inputs = new HashMap<>();
 
     PartOutputs() {}
 
@@ -107,7 +112,8 @@ public final class PartOutputs {
         return List.of(PastRuns.version(run), run.partition());
     }
 
-    private static String pipeline(RunRecord run) {
+    /** Returns {@code HERD/PIPELINE}. */
+    public static String pipeline(RunRecord run) {
         return run.herd() + "/" + run.scenario();
     }
 
@@ -119,6 +125,8 @@ public final class PartOutputs {
         try {
             List<TaskPart> parts = ReportedParts.of(context, run.run());
             copies.add(run, parts);
+            Set<String> read = inputs.computeIfAbsent(pipeline(run), _ -> new HashSet<>());
+            parts.forEach(part -> read.addAll(part.inputs()));
             parts.forEach(part -> part.written().ifPresent(it -> add(run, part, it.uri())));
             if (parts.stream().anyMatch(PartCopies::erased)) {
                 lacks(run, "have names that an erasure has overwritten");
@@ -159,11 +167,18 @@ public final class PartOutputs {
         return unknown;
     }
 
-    /** Returns whether the task of a run's pipeline has written tables. */
-    public boolean wrote(RunRecord run) {
-        return tables.values().stream()
-                .anyMatch(
-                        it -> it.herd().equals(run.herd()) && it.pipeline().equals(run.scenario()));
+    /**
+     * Returns the {@linkplain #pipeline pipelines} whose parts may have read any of the datasets.
+     */
+    Set<String> readers(Set<String> uris) {
+        Set<String> found = new TreeSet<>(uris.isEmpty() ? Set.of() : unknown.keySet());
+        inputs.forEach((pipeline, read) -> {
+            if (read.stream()
+                    .anyMatch(input -> uris.stream().anyMatch(it -> Copies.mayBe(input, it)))) {
+                found.add(pipeline);
+            }
+        });
+        return found;
     }
 
     /**

@@ -35,14 +35,16 @@ public final class PersonalOutputs {
     private final Set<DatasetName> copies = new HashSet<>();
 
     private final FlowInputs inputs;
+    private final PartOutputs parts;
     private final Map<String, PartOutputs.Table> ofParts = new TreeMap<>();
 
     /** Follows the personal data of the latest run of each pipeline version. */
     public PersonalOutputs(ServiceContext context, VisiblePipelines all) {
         List<PipelineRun> runs = all.versions();
         this.context = context;
+        this.parts = all.parts();
         this.inputs = new FlowInputs(context, runs);
-        all.parts().tables().forEach((uri, table) -> inputs.add(uri, table.name()));
+        parts.tables().forEach((uri, table) -> inputs.add(uri, table.name()));
         for (OtherSource it : all.others()) {
             inputs.add(it.by(), it.node());
             personal.add(it.by().dataset(context, it.node()));
@@ -56,9 +58,7 @@ public final class PersonalOutputs {
         while (known != personal.size() + afterTasks.size()) {
             known = personal.size() + afterTasks.size();
             runs.forEach(by -> by.flows().forEach(it -> follow(by, it)));
-            all.parts()
-                    .derivedFrom(inputs.uris(personal))
-                    .forEach(it -> follow(it, all.parts().table(it)));
+            parts.derivedFrom(inputs.uris(personal)).forEach(it -> follow(it, parts.table(it)));
         }
         ofParts.values()
                 .forEach(it ->
@@ -67,7 +67,7 @@ public final class PersonalOutputs {
                                 "the task of '%s' may have copied personal data to it"
                                         .formatted(it.pipeline())));
         if (!personal.isEmpty()) {
-            scope.putAll(all.parts().gaps(inputs.uris(personal)));
+            scope.putAll(parts.gaps(inputs.uris(personal)));
         }
     }
 
@@ -81,6 +81,13 @@ public final class PersonalOutputs {
     /** Returns the tables to which the parts of tasks may have copied personal data. */
     public List<PartOutputs.Table> ofParts() {
         return List.copyOf(ofParts.values());
+    }
+
+    /** Returns {@code HERD/PIPELINE} for each task whose parts may have read personal data. */
+    public Set<String> partReaders() {
+        Set<String> found = parts.readers(inputs.uris(personal));
+        ofParts.values().forEach(it -> found.add(it.herd() + "/" + it.pipeline()));
+        return found;
     }
 
     private void follow(PipelineRun by, DataFlow flow) {

@@ -106,6 +106,12 @@ public final class Job {
     /** Whether the parts of its last completed run cannot be read. */
     boolean partsDamaged;
 
+    /** The runs that built the outputs of its last completed run. */
+    List<String> attempts = List.of();
+
+    /** The ID of an erasure that its reported outputs predate; empty for none. */
+    String erasure = "";
+
     @Nullable RunRecord held;
 
     Activity activity = Activity.IDLE;

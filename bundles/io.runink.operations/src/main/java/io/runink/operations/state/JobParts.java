@@ -66,6 +66,7 @@ final class JobParts {
             job.reported.addAll(run.error().isEmpty() ? found.built() : found.outputs());
             job.partsDamaged |= found.damaged();
         }
+        job.built().ifPresent(it -> job.attempts = parts.apply(it.run()).attempts());
         inputs.removeAll(job.reported);
         job.extend(with(job.declared, inputs, job.reported));
         job.versions.replaceAll(it ->

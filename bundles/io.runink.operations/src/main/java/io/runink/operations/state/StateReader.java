@@ -9,6 +9,7 @@ import io.runink.api.herd.Herd;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.Caller;
+import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.Services;
@@ -37,6 +38,7 @@ public final class StateReader {
     private final Services services;
     private final Supplier<Triggers> triggers;
     private final Supplier<QuarantineService> quarantine;
+    private final Supplier<ErasureLog> erasures;
 
     private final Footprints footprints = new Footprints();
     private final PartDatasets.Cache parts = new PartDatasets.Cache();
@@ -44,10 +46,12 @@ public final class StateReader {
     public StateReader(
             Services services,
             Supplier<Triggers> triggers,
-            Supplier<QuarantineService> quarantine) {
+            Supplier<QuarantineService> quarantine,
+            Supplier<ErasureLog> erasures) {
         this.services = services;
         this.triggers = triggers;
         this.quarantine = quarantine;
+        this.erasures = erasures;
     }
 
     /** Evaluates all herds with the platform's rights, because one herd can feed another. */
@@ -155,6 +159,14 @@ public final class StateReader {
                     }
                     return parts.in(lineage, run);
                 });
+        if (jobs.stream().anyMatch(it -> !it.reported.isEmpty())) {
+            context.files().require(FileKind.ERASURES);
+            StoredRuns runs = new StoredRuns(context);
+            JobErasures.addTo(
+                    jobs,
+                    erasures.get().all(),
+                    run -> runs.find(run).map(RunRecord::started).orElse(RunGroup.NEVER));
+        }
     }
 
     private void addActivity(ServiceContext context, BarnImage image, Jobs jobs) {

@@ -73,6 +73,7 @@ final class StateRules {
                         .or(() -> withdrawn(job))
                         .or(() -> repaired(job))
                         .or(() -> deferred(job))
+                        .or(() -> erased(job))
                         .or(() -> changedInput(job))
                         .or(() -> redefined(job))
                         .or(() -> deleted(job))
@@ -166,6 +167,12 @@ final class StateRules {
         return job.deleted.isEmpty()
                 ? Optional.empty()
                 : because(Cause.DEFINITION, "'" + job.deleted + "' no longer exists");
+    }
+
+    private static Optional<JobState> erased(Job job) {
+        return job.erasure.isEmpty()
+                ? Optional.empty()
+                : because(Cause.REPAIR, "it was built before erasure " + job.erasure);
     }
 
     private static Optional<JobState> withdrawn(Job job) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.dag.Node;
 import io.runink.api.run.Bindings;
 import io.runink.operations.state.JobState.Cause;
+import io.runink.service.provenance.Erasure;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.history.EndedRun;
 import io.runink.servicekit.history.IrregularReads;
@@ -27,6 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JobPartsTest {
     private static final String DATABASE = "postgres://localhost:5432/dw/";
@@ -35,11 +38,12 @@ final class JobPartsTest {
             new Footprint(List.of(), List.of(), null, false, false, false, "", "", NODE);
     private static final Footprint LOAD = copy("source", "t0");
     private static final PartDatasets MODELS =
-            new PartDatasets(tables(0), tables(1), tables(1), false);
+            new PartDatasets(tables(0), tables(1), tables(1), List.of(), false);
 
     private final List<RunGroup> runs = new ArrayList<>();
     private final Map<RunDefinition, Footprint> footprints = new HashMap<>();
     private final Map<String, PartDatasets> parts = new HashMap<>();
+    private final List<Erasure> erasures = new ArrayList<>();
 
     private static List<String> tables(int first) {
         return IntStream.range(first, first + 1000)
@@ -105,6 +109,8 @@ final class JobPartsTest {
                 new Jobs(List.of(expected), runs, it -> Optional.ofNullable(footprints.get(it)))
                         .all();
         JobParts.addTo(jobs, it -> Objects.requireNonNull(parts.get(it), "not a task"));
+        JobErasures.addTo(
+                jobs, erasures, it -> runs.get(Integer.parseInt(it.substring(1))).first());
         return StateRules.of(new JobGraph(jobs), (_, _) -> false);
     }
 
@@ -174,5 +180,52 @@ final class JobPartsTest {
         assertThat(states().values())
                 .extracting(JobState::reason)
                 .contains("the parts of run r1 cannot be read");
+    }
+
+    private void erase(String deleted, String left) {
+        Instant now = Instant.ofEpochSecond(runs.size()).plusMillis(500);
+        String database = "postgres://localhost:5432/dw.";
+        erasures.add(
+                new Erasure(
+                        "e1",
+                        "shop",
+                        "",
+                        "",
+                        now,
+                        List.of(),
+                        "",
+                        now,
+                        List.of(),
+                        List.of(),
+                        List.of(new Erasure.Deleted("table", database + deleted, 1)),
+                        List.of(Erasure.Left.unsearched(database + left, "")),
+                        now,
+                        List.of(),
+                        null,
+                        null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, public.t5, REPAIR", "public.t0, other, REPAIR", "other, other, NONE"})
+    void anErasureOutdatesTheModelsThatItConcerns(String deleted, String left, Cause expected) {
+        erase(deleted, left);
+        assertThat(states().values()).extracting(JobState::cause).startsWith(Cause.NONE, expected);
+        parts.put(run("model", TASK, ""), MODELS);
+        assertThat(states().values())
+                .extracting(JobState::cause)
+                .startsWith(Cause.NONE, Cause.NONE);
+    }
+
+    @Test
+    void aRetryThatReusesModelsDoesNotApplyAnErasure() {
+        String failed = run("model", TASK, "failed");
+        erase("other", "public.t5");
+        String retry = run("model", TASK, "");
+        parts.put(
+                retry,
+                new PartDatasets(tables(0), tables(1), tables(1), List.of(retry, failed), false));
+        assertThat(states().values())
+                .extracting(JobState::reason)
+                .contains("it was built before erasure e1");
     }
 }

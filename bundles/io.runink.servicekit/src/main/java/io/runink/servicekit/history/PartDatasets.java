@@ -16,10 +16,15 @@ import java.util.stream.Stream;
  * @param inputs including those that other parts write
  * @param outputs including those of skipped parts
  * @param built the outputs of the parts that passed
+ * @param attempts the runs that built them, because a retry reuses parts
  * @param damaged whether the parts cannot be read
  */
 public record PartDatasets(
-        List<String> inputs, List<String> outputs, List<String> built, boolean damaged) {
+        List<String> inputs,
+        List<String> outputs,
+        List<String> built,
+        List<String> attempts,
+        boolean damaged) {
 
     public static final PartDatasets NONE = of(List.of());
 
@@ -34,6 +39,10 @@ public record PartDatasets(
                                 .flatMap(it -> it.inputs().stream())),
                 outputsOf(parts.stream()),
                 outputsOf(parts.stream().filter(it -> it.status().passed())),
+                shared(
+                        parts.stream()
+                                .filter(it -> it.status().passed() && it.output() != null)
+                                .map(TaskPart::run)),
                 false);
     }
 
@@ -72,7 +81,7 @@ public record PartDatasets(
                         ? NONE
                         : known.computeIfAbsent(stamp, _ -> of(ReportedParts.in(lineage, run)));
             } catch (RuninkException e) {
-                return new PartDatasets(List.of(), List.of(), List.of(), true);
+                return new PartDatasets(List.of(), List.of(), List.of(), List.of(), true);
             }
         }
     }
