@@ -9,6 +9,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.herd.Herd;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.api.task.TaskPart.Status;
@@ -84,9 +85,10 @@ final class TaskResultsCommandTest {
                 part("a", Status.SUCCEEDED, "earlier")
                         + part("b", Status.PENDING, RUN)
                         + part("c", Status.RUNNING, RUN)
-                        + part("d", Status.RUNNING, "earlier"));
+                        + part("d", Status.RUNNING, "earlier")
+                        + part("e", Status.FAILED, "earlier"));
         assertThat(bench.run("runs", "show", RUN).out())
-                .contains("4 parts: 1 interrupted, 1 running, 1 pending, 1 succeeded; 1 reused")
+                .contains("5 parts: 1 running, 3 pending, 1 succeeded; 1 reused")
                 .containsOnlyOnce("(reused)");
 
         store(RunStatus.FAILED);
@@ -137,5 +139,30 @@ final class TaskResultsCommandTest {
         for (String name : List.of("b.sql", "../" + RUN + "/a.sql")) {
             assertThat(bench.run("runs", "artifacts", RUN, name).err()).contains("RNK-CLI-051");
         }
+    }
+
+    @Test
+    void aRetryOnALostNodeHasADurationButNeitherRowsNorEarlierFailures() throws IOException {
+        Files.writeString(parts, part("a", Status.FAILED, "earlier"));
+        RunRecord run = bench.runs.records.getFirst();
+        RunReport report = RunReport.neverStarted(run, "", List.of());
+        bench.runs.records.set(
+                0,
+                new RunRecord(
+                                RUN,
+                                "demo",
+                                "orders",
+                                Samples.DIGEST,
+                                List.of(),
+                                Instant.EPOCH,
+                                RunStatus.CANCELLED,
+                                List.of(),
+                                report,
+                                run.origin())
+                        .during(new RunRecord.Span(Instant.EPOCH, Instant.ofEpochMilli(700))));
+
+        assertThat(bench.run("runs", "show", RUN).out())
+                .contains("after 700 ms", "1 part: 1 skipped.")
+                .doesNotContain("rows:");
     }
 }

@@ -104,7 +104,7 @@ public final class DefaultRunService implements RunService {
         return Optional.ofNullable(run.origin())
                 .map(RunOrigin::task)
                 .map(it -> context(caller).barn().image().automation().tasks().get(it))
-                .map(TaskStatus::of);
+                .map(it -> TaskStatus.of(it).seenFrom(run.run()));
     }
 
     @Override

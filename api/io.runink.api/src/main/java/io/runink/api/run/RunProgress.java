@@ -1,6 +1,7 @@
 package io.runink.api.run;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a run.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param bytesRead source bytes read so far
  * @param bytesTotal the total size of the sources; 0 if unknown
  * @param steps the steps that have started on the coordinating node
+ * @param parts those of the run's task; null without a task, and from an older node
  */
 public record RunProgress(
         long read,
@@ -18,7 +20,11 @@ public record RunProgress(
         long quarantined,
         long bytesRead,
         long bytesTotal,
-        List<StepProgress> steps) {
+        List<StepProgress> steps,
+        @Nullable PartCount parts) {
+
+    /** How many parts have ended, in any way, and how many the task has reported. */
+    public record PartCount(int finished, int total) {}
 
     /**
      * The rows of a step so far.
@@ -34,6 +40,17 @@ public record RunProgress(
         steps = steps == null ? List.of() : List.copyOf(steps);
     }
 
+    /** Creates the progress of a run without a task. */
+    public RunProgress(
+            long read,
+            long written,
+            long quarantined,
+            long bytesRead,
+            long bytesTotal,
+            List<StepProgress> steps) {
+        this(read, written, quarantined, bytesRead, bytesTotal, steps, null);
+    }
+
     /** Creates a progress without steps. */
     public RunProgress(long read, long written, long quarantined, long bytesRead, long bytesTotal) {
         this(read, written, quarantined, bytesRead, bytesTotal, List.of());
@@ -41,6 +58,11 @@ public record RunProgress(
 
     /** Returns a copy with these steps. */
     public RunProgress with(List<StepProgress> started) {
-        return new RunProgress(read, written, quarantined, bytesRead, bytesTotal, started);
+        return new RunProgress(read, written, quarantined, bytesRead, bytesTotal, started, parts);
+    }
+
+    /** Returns a copy with the progress of a task. */
+    public RunProgress withParts(PartCount count) {
+        return new RunProgress(read, written, quarantined, bytesRead, bytesTotal, steps, count);
     }
 }

@@ -147,7 +147,8 @@ public record TaskState(
                 memo,
                 null,
                 rows,
-                decidedBy);
+                // A decision to repeat the task concerns only the earlier attempt.
+                other.equals(run) || phase == Phase.CONFIRMED ? decidedBy : "");
     }
 
     /** Returns a copy in a phase, which is not paused. */

@@ -44,15 +44,15 @@ public record RunPart(
     }
 
     /** Describes a part as of a run. A killed task cannot report the end of its parts. */
-    public static RunPart of(TaskPart part, RunRecord run) {
+    public static RunPart of(TaskPart stored, RunRecord run) {
+        // What an earlier attempt left unfinished is this one's work, but not its failure.
+        boolean due = !stored.run().equals(run.run()) && !stored.status().passed();
+        TaskPart part = due ? stored.with(TaskPart.Status.PENDING) : stored;
         boolean ended = run.status().ended();
         PartStatus status =
                 switch (part.status()) {
                     case PENDING -> ended ? PartStatus.SKIPPED : PartStatus.PENDING;
-                    case RUNNING ->
-                            ended || !part.run().equals(run.run())
-                                    ? PartStatus.INTERRUPTED
-                                    : PartStatus.RUNNING;
+                    case RUNNING -> ended ? PartStatus.INTERRUPTED : PartStatus.RUNNING;
                     case SUCCEEDED -> PartStatus.SUCCEEDED;
                     case WARNED -> PartStatus.WARNED;
                     case FAILED -> PartStatus.FAILED;

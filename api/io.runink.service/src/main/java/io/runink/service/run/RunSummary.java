@@ -6,6 +6,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.OneOf;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +46,21 @@ public record RunSummary(
                 run.status().text(),
                 run.started(),
                 report == null ? null : report.rows(),
-                report == null ? null : report.millis(),
+                report == null ? null : millis(run, report),
                 run.partition().isEmpty() ? null : run.partition(),
                 RunPurpose.parent(run),
                 RunPurpose.of(run).text(),
                 origin == null || origin.deployment().isEmpty() ? null : origin.deployment(),
                 cause.trigger().text(),
                 cause.user().isEmpty() ? null : cause.user());
+    }
+
+    /** No agent has timed a run that the Barn ended, for example after the loss of its node. */
+    private static long millis(RunRecord run, RunReport report) {
+        RunRecord.Span span = run.span();
+        Instant until = span == null ? null : span.until();
+        return report.millis() > 0 || until == null
+                ? report.millis()
+                : Math.max(0, Duration.between(run.started(), until).toMillis());
     }
 }

@@ -29,6 +29,13 @@ public record TaskStatus(String run, String key, String summary, List<String> ch
                 choices.stream().map(it -> it.name().toLowerCase(Locale.ROOT)).toList());
     }
 
+    /** Returns a copy for the page of an attempt, which may not be the one that left this state. */
+    public TaskStatus seenFrom(String attempt) {
+        return attempt.equals(run)
+                ? this
+                : new TaskStatus(run, key, summary + ", as of run " + run, choices);
+    }
+
     private static String summary(TaskState task) {
         TaskState.Pause pause = task.pause();
         String state =

@@ -42,10 +42,11 @@ final class Redactor {
      *
      * @param hashes sorted
      * @param lengths a bit for each length that occurs
+     * @param prefixes a bit for the start of each hash, which avoids nearly all searches
      */
-    private record Known(long[] hashes, int lengths) {}
+    private record Known(long[] hashes, int lengths, BitSet prefixes) {}
 
-    private volatile Known known = new Known(new long[0], 0);
+    private volatile Known known = new Known(new long[0], 0, new BitSet());
 
     /** Adds a secret, without retaining the array. */
     synchronized void add(byte[] secret) {
@@ -63,7 +64,14 @@ final class Redactor {
                 hashes.add(hash);
             }
         }
-        known = new Known(hashes.build().sorted().distinct().toArray(), lengths);
+        long[] sorted = hashes.build().sorted().distinct().toArray();
+        BitSet prefixes = new BitSet();
+        Arrays.stream(sorted).forEach(it -> prefixes.set(prefix(it)));
+        known = new Known(sorted, lengths, prefixes);
+    }
+
+    private static int prefix(long hash) {
+        return (int) (hash >>> (Long.SIZE - Short.SIZE));
     }
 
     /** Treats alike what a form writes for a space, and the two alphabets of Base64. */
@@ -85,6 +93,7 @@ final class Redactor {
             for (int length = 1; length <= Math.min(WINDOW, text.length() - from); length++) {
                 hash = next(hash, text.charAt(from + length - 1));
                 if ((known.lengths() & 1 << length) != 0
+                        && known.prefixes().get(prefix(hash))
                         && Arrays.binarySearch(known.hashes(), hash) >= 0) {
                     found.set(from, from + length);
                 }
@@ -111,6 +120,10 @@ final class Redactor {
             decoded.append(bytes);
             bytes.chars().forEach(_ -> origins.add(escape.start()));
             at = escape.end();
+        }
+        if (at == 0) {
+            // Nothing was decoded, and the caller searches this text.
+            return new BitSet();
         }
         decoded.append(text, at, text.length());
         IntStream.rangeClosed(at, text.length()).forEach(origins);

@@ -64,7 +64,7 @@ final class RunProcesses {
             Math.max(2, Runtime.getRuntime().availableProcessors());
 
     /** How long a slice may take to exit once its work is done. */
-    private static final long LEAVE_MILLIS = 5_000;
+    static final long LEAVE_MILLIS = 5_000;
 
     private final Set<Problem> layouts = new CopyOnWriteArraySet<>();
     private final Assignment assignment;

@@ -149,7 +149,8 @@ public final class RunSupervisor implements Runnable {
     }
 
     public RunProgress progress() {
-        return Reports.progress(archive, processes.slices(), inputBytes).with(processes.progress());
+        RunProgress rows = Reports.progress(archive, processes.slices(), inputBytes);
+        return task.addTo(rows.with(processes.progress()));
     }
 
     @Override

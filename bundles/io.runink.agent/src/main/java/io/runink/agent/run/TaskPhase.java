@@ -10,6 +10,7 @@ import io.runink.agent.task.RunTask;
 import io.runink.api.barn.Barn;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.slice.SliceMessage;
@@ -29,7 +30,7 @@ final class TaskPhase {
     private static final Logger LOG = LoggerFactory.getLogger(TaskPhase.class);
 
     private final @Nullable RunTask task;
-    private @Nullable PartLog parts;
+    private volatile @Nullable PartLog parts;
     private @Nullable RunReplica replica;
     private boolean called;
 
@@ -53,6 +54,12 @@ final class TaskPhase {
         } catch (RuninkException e) {
             return Optional.of(e.problems());
         }
+    }
+
+    /** Adds the progress of the task. Any thread may call this. */
+    RunProgress addTo(RunProgress progress) {
+        PartLog log = parts;
+        return log == null ? progress : progress.withParts(log.count());
     }
 
     /** Returns the part of the timeout that earlier waiting has left. */
@@ -90,10 +97,17 @@ final class TaskPhase {
     /**
      * Stops the slices of a failed run. A task has a few seconds to stop and report its outcome.
      */
-    void abort(RunProcesses processes) {
+    void abort(RunProcesses processes) throws InterruptedException {
         processes.tell(new SliceMessage.Abort());
         if (task == null || task.waits()) {
             processes.kill();
+            return;
+        }
+        RunningSlice slice = processes.sliceOf(task.node()).orElse(null);
+        if (slice != null && slice.status().prepared().isEmpty()) {
+            var _ = slice.end(RunProcesses.LEAVE_MILLIS);
+            // The outcome may still be queued behind artifacts.
+            slice.drain();
         }
     }
 

@@ -263,12 +263,17 @@ public final class RunningSlice implements AutoCloseable {
      * message may still be unread.
      */
     public Map<String, RunReport.Changes> changes() throws InterruptedException {
-        if (check == null) {
-            slice.awaitLastMessage();
-        }
+        drain();
         Map<String, RunReport.Changes> own = new TreeMap<>(changes.getNow(Map.of()));
         own.keySet().retainAll(plan.nodes());
         return own;
+    }
+
+    /** Waits until the messages of a slice whose claim has ended are handled. */
+    public void drain() throws InterruptedException {
+        if (check == null) {
+            slice.awaitLastMessage();
+        }
     }
 
     /** Permits the slice to report parts and artifacts, which only that of a task may do. */

@@ -4,6 +4,7 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.PlainText;
 import io.runink.api.error.TaskError;
+import io.runink.api.run.RunProgress.PartCount;
 import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.support.AtomicFiles;
@@ -14,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,6 +45,8 @@ public final class PartLog {
     private final List<String> hosts;
     private final Consumer<Path> publisher;
     private final Map<String, TaskPart> parts = new LinkedHashMap<>();
+    private final Set<String> finished = new HashSet<>();
+    private volatile PartCount count = new PartCount(0, 0);
     private long bytes;
     private boolean scheduled;
     private boolean closed;
@@ -73,7 +78,7 @@ public final class PartLog {
 
     /** Starts with the parts of an earlier attempt. */
     synchronized void inherit(List<TaskPart> earlier) {
-        earlier.forEach(it -> parts.put(it.id(), it));
+        earlier.forEach(this::put);
         if (!earlier.isEmpty() || Files.exists(file)) {
             rewrite();
             publisher.accept(file);
@@ -94,8 +99,7 @@ public final class PartLog {
                 || (parts.size() == TaskPart.MAX && !parts.containsKey(part.id()))) {
             failure = "there are too many";
         } else {
-            parts.compute(
-                    part.id(), (_, _) -> part.status() == TaskPart.Status.REMOVED ? null : part);
+            put(part);
             try {
 
                 Files.write(
@@ -108,6 +112,27 @@ public final class PartLog {
                 unwritable(e);
             }
         }
+    }
+
+    private void put(TaskPart part) {
+        parts.compute(part.id(), (_, _) -> part.status() == TaskPart.Status.REMOVED ? null : part);
+        boolean ended =
+                switch (part.status()) {
+                    case SUCCEEDED, WARNED -> true;
+                    case FAILED, SKIPPED -> part.run().equals(run);
+                    case PENDING, RUNNING, REMOVED -> false;
+                };
+        if (ended) {
+            finished.add(part.id());
+        } else {
+            finished.remove(part.id());
+        }
+        count = new PartCount(finished.size(), parts.size());
+    }
+
+    /** Counts the parts, without waiting for a publication. */
+    public PartCount count() {
+        return count;
     }
 
     /** A claim to have replaced an unreachable dataset would remove that dataset's true lineage. */

@@ -50,6 +50,9 @@ public final class RunTask {
     /** Enough digits of the Barn's ID to separate homes that share an external system. */
     private static final int ID_DIGITS = 8;
 
+    /** What the errors of a run promise, but only its commit can guarantee. */
+    private static final String NO_EFFECT = "nothing was published";
+
     private final TaskNode node;
     private final Dag dag;
     private final Assignment assignment;
@@ -63,6 +66,9 @@ public final class RunTask {
     private final boolean foreign;
 
     private TaskState state;
+
+    /** Whether an effect has begun in this placement. */
+    private boolean affected;
 
     /** When the run starts again; null unless it returns to the queue. */
     private @Nullable Instant until;
@@ -306,12 +312,20 @@ public final class RunTask {
                         new TaskChange.Advance(assignment.run(), assignment.token(), next, again));
         long _ = new RetryingBarn(barn).ask(() -> barn.submit(command));
         state = next;
+        affected |= begun();
     }
 
     /** Returns the final report as the Barn will store it, with a warning if no retry follows. */
     public RunReport told(RunReport report) {
         RunReport told =
                 state.applyTo(untriggered.isEmpty() ? report : Reports.warned(report, untriggered));
+        if (affected && told.problems().stream().anyMatch(it -> it.remedy().contains(NO_EFFECT))) {
+            told =
+                    Reports.with(
+                            told,
+                            Reports.status(told),
+                            told.problems().stream().map(RunTask::afterEffect).toList());
+        }
         return dag.policy().retries() > 0 && told.transientFailure() && state.unsafe()
                 ? Reports.warned(told, List.of(state.notRetried()))
                 : told;
@@ -341,5 +355,10 @@ public final class RunTask {
                             new TaskChange.Advance(it.run(), it.token(), task, now)));
         }
         return resumable.isEmpty() ? image : barn.image();
+    }
+
+    private static Problem afterEffect(Problem it) {
+        String remedy = it.remedy().replace(NO_EFFECT, "its task may have made changes");
+        return new Problem(it.code(), it.type(), it.exit(), it.place(), it.message(), remedy);
     }
 }

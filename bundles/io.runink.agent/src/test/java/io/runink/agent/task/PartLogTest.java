@@ -9,6 +9,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunProgress.PartCount;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.api.task.TaskPart.Status;
@@ -159,5 +160,16 @@ final class PartLogTest {
 
         assertThat(new ArtifactFiles(home, "r1").read("a.sql")).contains(text + "***\n");
         assertThat(StoredOutput.text(home, "r1")).contains("'../b' is not retained");
+    }
+
+    @Test
+    void anEarlierFailureIsNotFinished() {
+        PartLog log = log("r2");
+        TaskPart failed = part("b", DB + "in", DB + "b").with(Status.FAILED);
+        log.inherit(List.of(part("a", DB + "in", DB + "a"), failed));
+        assertThat(log.count()).isEqualTo(new PartCount(1, 2));
+
+        log.add(failed);
+        assertThat(log.count()).isEqualTo(new PartCount(2, 2));
     }
 }

@@ -3,6 +3,7 @@ package io.runink.agent.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.agent.error.AgentError;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Contract;
@@ -16,10 +17,12 @@ import io.runink.api.error.Problem;
 import io.runink.api.plan.ClusterImage;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.slice.SliceMessage.TaskCall;
 import io.runink.api.slice.SliceMessage.TaskStep;
 import io.runink.api.task.TaskRows;
+import io.runink.api.task.TaskState;
 import io.runink.api.task.TaskState.Phase;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
@@ -260,5 +263,39 @@ final class RunTaskTest {
         task.requeue();
         assertThat(Objects.requireNonNull(barn.image().task("r1").orElseThrow().pause()).text())
                 .isEqualTo("checks again at " + Waits.text(now) + "; no rows" + "!".repeat(293));
+    }
+
+    @Test
+    void aDecisionDoesNotCoverTheNextAttempt() throws InterruptedException {
+        Dag dag = dag("command://command", "a", "b");
+        enqueue("r1", "k");
+        place("r1", dag).record(new TaskStep(Phase.BEGUN, "", null, null));
+        TaskState state = barn.image().task("r1").orElseThrow();
+
+        assertThat(state.decided(Phase.READY, "ada").continuedBy("r2", now).decidedBy()).isEmpty();
+        assertThat(state.decided(Phase.CONFIRMED, "ada").continuedBy("r2", now).decidedBy())
+                .isEqualTo("ada");
+    }
+
+    @Test
+    void aTaskThatStopsInTimeIsCanceledButMayHaveMadeChanges() throws InterruptedException {
+        enqueue("r1", "k");
+        RunTask task = place("r1", dag("command://command", "a", "b"));
+        RunReport report =
+                RunReport.neverStarted(
+                        Objects.requireNonNull(barn.image().runs().get("r1")),
+                        "",
+                        List.of(
+                                AgentError.CANCELLED.problem(
+                                        "cancelled", "nothing was published")));
+        assertThat(task.told(report)).isEqualTo(report);
+
+        task.record(new TaskStep(Phase.BEGUN, "", null, null));
+        task.record(new TaskStep(Phase.FAILED, "", null, null));
+
+        assertThat(task.told(report).status()).isEqualTo("cancelled");
+        assertThat(task.told(report).problems())
+                .extracting(Problem::remedy)
+                .containsExactly("its task may have made changes");
     }
 }

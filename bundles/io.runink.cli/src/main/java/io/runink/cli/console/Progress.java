@@ -59,6 +59,12 @@ public final class Progress implements ProgressListener {
         if (!due()) {
             return;
         }
+        RunProgress.PartCount parts = progress.parts();
+        if (parts != null && progress.read() == 0) {
+            String count = ": " + parts.finished() + " of " + parts.total() + " parts finished";
+            say("running the task" + (parts.total() == 0 ? "" : count));
+            return;
+        }
         NumberFormatter numbers = console.numbers();
         String total = "";
         if (progress.bytesTotal() > 0) {

@@ -19,6 +19,7 @@ import io.runink.service.launch.RunLauncher.LaunchRequest;
 import io.runink.service.launch.RunLauncher.LaunchResult;
 import io.runink.service.launch.RunLauncher.ObservedLaunch;
 import io.runink.service.run.ProfiledRun;
+import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunResult;
 import io.runink.service.run.SubmittedRun;
 import io.runink.service.workflow.WorkflowDetail;
@@ -200,11 +201,13 @@ public final class RunCommand implements Callable<Integer> {
             results.add(profile ? ProfiledRun.of(result, stages) : result);
             Console console = session.console();
             RunScreen screen = new RunScreen(console, session.folders());
+            boolean task = !console.json() && TaskNode.of(request.archive().dag()).isPresent();
+            RunDetail detail = task ? new TaskScreen(session).find(finished.run()) : null;
             if (!console.json()) {
                 if (several) {
                     console.line("Scenario '" + request.archive().dag().scenario() + "'");
                 }
-                screen.print(finished);
+                screen.print(finished, detail);
                 if (profile) {
                     RunProfile.print(stages, finished, console);
                 }
@@ -212,9 +215,7 @@ public final class RunCommand implements Callable<Integer> {
             console.warn(finished.warnings());
             console.error(finished.problems());
             new RunOutputScreen(session).printLast(finished, console.err());
-            boolean task = TaskNode.of(request.archive().dag()).isPresent();
-            if (!console.json()
-                    && !(task && new TaskScreen(session).printSummary(finished.run()))) {
+            if (!console.json() && !new TaskScreen(session).printSummary(detail)) {
                 screen.end(finished, incremental);
             }
             suggestEngine(request, finished);

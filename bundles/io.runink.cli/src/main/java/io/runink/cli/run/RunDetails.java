@@ -63,9 +63,9 @@ record RunDetails(Session session) {
         if (report == null) {
             console.line(
                     "Run %s of herd '%s' is %s.".formatted(run.run(), run.herd(), run.status()));
-            printProgress(run.progress());
+            printProgress(run.parts().isEmpty() ? run.progress() : null);
         } else {
-            new RunScreen(console, session.folders()).print(report);
+            new RunScreen(console, session.folders()).print(report, run);
         }
         new TaskScreen(session).printParts(run);
         console.line("");

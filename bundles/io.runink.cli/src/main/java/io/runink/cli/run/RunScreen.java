@@ -7,6 +7,7 @@ import io.runink.cli.command.Folders;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.NumberFormatter;
 import io.runink.cli.console.Table;
+import io.runink.service.run.RunDetail;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Renders the report of a run as text. */
 public final class RunScreen {
@@ -49,18 +51,20 @@ public final class RunScreen {
 
     /** Prints a report without its problems and warnings, which belong on standard error. */
     public void print(RunReport report) {
+        print(report, null);
+    }
+
+    void print(RunReport report, @Nullable RunDetail run) {
+        long millis = run == null || run.millis() == null ? report.millis() : run.millis();
+        String end = report.status() + (millis == 0 ? "" : " after " + numbers.millis(millis));
         console.line(
-                "Run "
-                        + report.run()
-                        + " of herd '"
-                        + report.herd()
-                        + "' "
-                        + report.status()
-                        + " after "
-                        + numbers.millis(report.millis())
-                        + ", isolation '"
-                        + report.isolation()
-                        + "'.");
+                "Run %s of herd '%s' %s, isolation '%s'."
+                        .formatted(report.run(), report.herd(), end, report.isolation()));
+        // The only row of a task with parts is its result, which is discarded by default.
+        boolean discarded = report.outputs().isEmpty() && report.rules().isEmpty();
+        if (run != null && !run.parts().isEmpty() && discarded) {
+            return;
+        }
         console.line("  rows: " + rows(report.rows(), numbers));
         steps(report);
         outputs(report);

@@ -48,18 +48,18 @@ record TaskScreen(Session session) {
         }
     }
 
-    /** Prints the number of parts by status, and returns whether there are any. */
-    boolean printSummary(String run) {
+    @Nullable RunDetail find(String run) {
         try {
-            return printSummary(runs().show(session.caller(), new RunLookup(run, null)));
+            return runs().show(session.caller(), new RunLookup(run, null));
         } catch (RuninkException e) {
             // The run's own exit status matters more; 'runi runs show' reports this error.
-            return false;
+            return null;
         }
     }
 
-    private boolean printSummary(RunDetail run) {
-        if (run.parts().isEmpty()) {
+    /** Prints the number of parts by status, and returns whether there are any. */
+    boolean printSummary(@Nullable RunDetail run) {
+        if (run == null || run.parts().isEmpty()) {
             return false;
         }
         Console console = session.console();

@@ -71,4 +71,15 @@ final class ProgressTest {
         }
         assertThat(said.toString()).doesNotContain("%");
     }
+
+    @Test
+    void countsThePartsOfATask() {
+        try (Progress progress = new Progress(console(false), () -> now)) {
+            after(5_000);
+            progress.progress(
+                    new RunProgress(0, 0, 0, 0, 0).withParts(new RunProgress.PartCount(3, 28)));
+        }
+        assertThat(said.toString().lines())
+                .containsExactly("running the task: 3 of 28 parts finished");
+    }
 }

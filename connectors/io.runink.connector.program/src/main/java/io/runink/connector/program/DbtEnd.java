@@ -10,6 +10,7 @@ import java.util.Optional;
 enum DbtEnd {
     SUCCEEDED,
     FAILED,
+    CANCELED,
     NO_MODULE,
     NO_ADAPTER,
     NO_PACKAGE,
@@ -30,7 +31,7 @@ enum DbtEnd {
      */
     Problem problem(String detail, Collection<TaskPart> parts) {
         return switch (this) {
-            case SUCCEEDED, FAILED ->
+            case SUCCEEDED, FAILED, CANCELED ->
                     ProgramError.DBT_FAILED.problem(
                             failures(detail, parts), LOGS + ", and then retry the run");
             case NO_MODULE ->

@@ -3,8 +3,11 @@
 dbt's messages can quote rows, so they go only to standard error and into artifacts.
 """
 
+import gc
+import inspect
 import json
 import os
+import pkgutil
 import re
 import signal
 import sys
@@ -21,6 +24,25 @@ CHUNK_CHARS = 500_000
 
 # dbt hides the values of variables with this prefix, and refuses them in models.
 PASSWORD = "DBT_ENV_SECRET_RUNINK_PASSWORD"
+
+
+# A canceled task has four seconds to report its outcome, which follows the artifacts.
+CANCELED_BYTES_MAX = 2 << 20
+
+# The internal methods that Attempt wraps or calls, and patterns for their parameters.
+METHODS = {
+    "task.runnable:GraphRunnableTask._runtime_initialize": "self",
+    "task.build:BuildTask.get_graph_queue": "self",
+    "task.build:BuildTask.safe_run_hooks": "self.*",
+    "task.build:BuildTask.call_runner": "self runner( .*)?",
+    "task.build:BuildTask.execute_with_hooks": "self selected_uids",
+    "task.build:BuildTask.after_run": "self adapter results",
+    "task.run:MicrobatchModelRunner.get_batches": "self model",
+    "task.run:MicrobatchModelRunner.get_microbatch_builder": "self model",
+    "artifacts.schemas.run:RunResult.from_node": "node status message",
+    "graph:Graph.get_subset_graph": "self selected",
+    "graph:GraphQueue": "graph manifest selected( .*)?",
+}
 
 
 class Channel:
@@ -73,6 +95,14 @@ def write_profile(request: dict[str, Any], directory: Path) -> list[str]:
     return [f"--profile={name}"]
 
 
+def provided(method: str) -> bool:
+    try:
+        parameters = inspect.signature(pkgutil.resolve_name(f"dbt.{method}")).parameters
+    except (ImportError, AttributeError):
+        return False
+    return re.fullmatch(METHODS[method], " ".join(parameters)) is not None
+
+
 def unsupported() -> tuple[str, str] | None:
     """Returns why this runtime cannot be used, if so."""
     try:
@@ -87,6 +117,10 @@ def unsupported() -> tuple[str, str] | None:
     release = tuple(map(int, dbt.version.__version__.split(".")[:2]))
     if manifest != MANIFEST_VERSION or not (1, 10) <= release < (2, 0):
         return "VERSION", f"{dbt.version.__version__}, with manifest version {manifest}"
+    for method in METHODS:
+        if not provided(method):
+            name = method.partition(":")[2]
+            return "VERSION", f"{dbt.version.__version__}, in which {name} is missing or different"
     return None
 
 
@@ -99,7 +133,7 @@ def refusal(error: BaseException | None) -> tuple[str, str]:
     return ("NO_PACKAGE" if kind == "UninstalledPackagesFoundError" else "INVALID"), kind
 
 
-def retain(channel: Channel, target: Path, nodes: Iterable[Any]) -> None:
+def retain(channel: Channel, target: Path, nodes: Iterable[Any], canceled: bool) -> None:
     compiled = [
         f"-- {it.unique_id} ({it.original_file_path})\n{it.compiled_code.strip()}\n\n"
         for it in nodes
@@ -107,7 +141,11 @@ def retain(channel: Channel, target: Path, nodes: Iterable[Any]) -> None:
     ]
     channel.artifact("compiled.sql", "".join(compiled))
     for name in ("run_results.json", "sources.json", "manifest.json"):
-        if (target / name).exists():
+        if not (target / name).exists():
+            continue
+        if canceled and (target / name).stat().st_size > CANCELED_BYTES_MAX:
+            print(f"Artifact '{name}' is too large to retain for a canceled run.", file=sys.stderr)
+        else:
             # An erasure overwrites whole lines. These sequences cannot occur inside a string.
             text = (target / name).read_text(encoding="utf-8")
             text = re.sub(r', (?="(unique_id|message|failures|\w+\.\w[^"\\]*)": )', ",\n", text)
@@ -124,13 +162,16 @@ def run(request: dict[str, Any], channel: Channel, memory: Path, scratch: Path) 
     os.chdir(request["project"])
     attempt = Attempt(request, channel.send)
     result = dbtRunner().invoke(arguments)
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
     if type(result.exception).__name__ == "DbtUsageException":
         print(result.exception, file=sys.stderr)
     if attempt.plan is None:
         return refusal(result.exception)
     if not attempt.plan.selected:
         return "EMPTY", ""
-    retain(channel, scratch, attempt.executed.values())
+    retain(channel, scratch, attempt.executed.values(), attempt.canceled)
+    if attempt.canceled:
+        return "CANCELED", ""
     if result.success:
         return "SUCCEEDED", ""
     return "FAILED", type(result.exception).__name__ if result.exception else ""
@@ -148,6 +189,8 @@ def main() -> None:
         request = json.loads(file.read_bytes())
         end, detail = unsupported() or run(request, channel, file.parent, Path(scratch))
     channel.send(end=end, text=detail)
+    # Collecting dbt's objects at the exit would delay the outcome by about a second.
+    gc.freeze()
 
 
 if __name__ == "__main__":

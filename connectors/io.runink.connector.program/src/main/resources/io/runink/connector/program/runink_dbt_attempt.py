@@ -16,6 +16,7 @@ from dbt.artifacts.schemas.results import RunStatus
 from dbt.artifacts.schemas.run import RunResult
 from dbt.graph import GraphQueue
 from dbt.task.runnable import GraphRunnableTask
+from dbt_common.exceptions import DbtRuntimeError
 from runink_dbt_plan import Plan, writes
 
 # Any other status, including "partial success", is a failure.
@@ -33,6 +34,7 @@ class Attempt:
         self.request = request
         self.send = send
         self.started = datetime.now(timezone.utc)
+        self.canceled = False
         self.task: Any = None
         self.plan: Any = None
         self.tracer: Any = None
@@ -121,19 +123,19 @@ class Attempt:
         more = [RunResult.from_node(it, RunStatus.Success, message) for it in reused if writes(it)]
         original(adapter, [*results, *more])
 
-    def run_node(self, original: Callable[..., Any], runner: Any) -> Any:
+    def run_node(self, original: Callable[..., Any], runner: Any, *more: Any, **named: Any) -> Any:
         name = runner.node.unique_id
         if name not in self.parts:
-            return original(runner)
+            return original(runner, *more, **named)
         if not runner.skip:
             self.executed[name] = runner.node
         if hasattr(runner, "batch_idx"):
-            return original(runner)
+            return original(runner, *more, **named)
         if hasattr(runner, "get_batches"):
             wrap(runner, "get_batches", lambda own, model: self.batches(runner, own(model)))
         if not runner.skip:
             self.report(name, status="RUNNING")
-        result = original(runner)
+        result = original(runner, *more, **named)
         try:
             self.finish(name, result)
         except Exception:  # noqa: BLE001 - dbt would wait forever for this thread's result
@@ -162,6 +164,14 @@ class Attempt:
         )
 
     def execute(self, original: Callable[..., Any], selected: Any) -> Any:
+        try:
+            return self.execute_when_recorded(original, selected)
+        except KeyboardInterrupt:
+            self.canceled = True
+            # dbt prints a traceback for any exception that is not its own.
+            raise DbtRuntimeError("The run was canceled, or exceeded its timeout.") from None
+
+    def execute_when_recorded(self, original: Callable[..., Any], selected: Any) -> Any:
         self.send(planned=True)
         adapter = get_adapter(self.task.config)
         try:

@@ -70,6 +70,21 @@ final class DbtTaskIT {
 
         assertThat(failed.problem().text()).contains("RNK-PROGRAM-008", "manifest version 13");
         assertThat(failed.changed()).isFalse();
+
+        write(
+                "dbt/contracts/graph/manifest.py",
+                "class WritableManifest:\n class dbt_schema_version: version = 12\n");
+        write(
+                "dbt/task/runnable.py",
+                "class GraphRunnableTask:\n def _runtime_initialize(self): pass");
+        assertThat(fail(python).problem().text())
+                .contains("RNK-PROGRAM-008", "BuildTask.get_graph_queue is missing");
+
+        write(
+                "dbt/task/runnable.py",
+                "class GraphRunnableTask:\n def _runtime_initialize(self, more): pass");
+        assertThat(fail(python).problem().text())
+                .contains("_runtime_initialize is missing or different");
     }
 
     @ParameterizedTest
