@@ -2,14 +2,18 @@ package io.runink.retention;
 
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.plan.RowReplay;
+import io.runink.api.run.Bindings;
+import io.runink.api.run.RunRecord;
+import io.runink.json.Json;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
-import io.runink.servicekit.history.RunGroup;
+import io.runink.support.Sha256;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,6 +40,28 @@ record Owners(IndexedCatalog catalog) {
                     : new Owner(run.herd(), run.deployment(), run.scenario());
         }
     }
+
+    /** The digests of the work and the outputs that a run may share with those of other owners. */
+    record Use(Owner owner, List<String> shared) {
+        static Use of(RunRecord run) {
+            Object work = List.of(run.herd(), run.scenario(), Bindings.of(run).parameters());
+            return new Use(
+                    Owner.of(RunKind.of(run)),
+                    Stream.concat(
+                                    Stream.of(work),
+                                    PastRuns.outputs(run).stream().map(DatasetName::uri))
+                            .map(it -> Sha256.hex(Json.bytes(it)))
+                            .toList());
+        }
+    }
+
+    private static final RunAggregate<Use, Boolean> USES =
+            new RunAggregate<>(
+                    "owners-1",
+                    Use.class,
+                    Boolean.class,
+                    run -> RunDefinition.of(run).map(_ -> Map.entry(Use.of(run), true)),
+                    Boolean::logicalOr);
 
     private static final Pattern AROUND_ID = Pattern.compile("^(runs|parts)/|[./].*");
 
@@ -75,30 +101,22 @@ record Owners(IndexedCatalog catalog) {
     /** Returns the owners of runs. Runs that can overrule each other have the same one. */
     Function<RunKind, Owner> ofRuns() {
         Map<Owner, Owner> merged = merged();
-        return run -> {
-            Owner own = Owner.of(run);
-            return root(own.herd(), own.scenario(), merged);
-        };
+        return run -> root(Owner.of(run), merged);
     }
 
     /**
-     * Links the pipelines that write the same dataset. The lineage and the keys of a later run
-     * overrule those of an earlier one, so all such runs must have one owner, and expire in their
-     * order.
+     * Links the owners that write the same dataset, or run a scenario with the same parameters. The
+     * lineage and the keys of a later run overrule those of an earlier one, so all such runs must
+     * have one owner, and expire in their order.
      */
     private Map<Owner, Owner> merged() {
         Map<Owner, Owner> merged = new HashMap<>();
-        Map<DatasetName, RunDefinition> writers = new HashMap<>();
-        for (RunGroup group : catalog.summarize(RunGroup.ALL, List.of()).values().values()) {
-            for (DatasetName dataset :
-                    Stream.ofNullable(group.completed())
-                            .flatMap(it -> it.outputs().values().stream())
-                            .flatMap(PastRuns::dataset)
-                            .toList()) {
-                RunDefinition first = writers.computeIfAbsent(dataset, _ -> group.definition());
-                Owner one = root(first.herd(), first.scenario(), merged);
-                Owner other =
-                        root(group.definition().herd(), group.definition().scenario(), merged);
+        Map<String, Owner> first = new HashMap<>();
+        for (Use use : catalog.summarize(USES, List.of()).values().keySet()) {
+            Owner owner = use.owner();
+            for (String key : use.shared()) {
+                Owner one = root(first.computeIfAbsent(key, _ -> owner), merged);
+                Owner other = root(owner, merged);
                 if (!one.equals(other)) {
                     merged.put(other, one);
                 }
@@ -107,12 +125,12 @@ record Owners(IndexedCatalog catalog) {
         return merged;
     }
 
-    private static Owner root(String herd, String scenario, Map<Owner, Owner> merged) {
-        Owner owner = new Owner(herd, "", scenario);
-        while (merged.containsKey(owner)) {
-            owner = merged.get(owner);
+    private static Owner root(Owner owner, Map<Owner, Owner> merged) {
+        Owner root = owner;
+        while (merged.containsKey(root)) {
+            root = merged.get(root);
         }
-        return owner;
+        return root;
     }
 
     /** Corrections are named by digest, and must expire together with the rows that they repair. */

@@ -47,7 +47,7 @@ final class SharedHistory {
         this.replica = replica;
     }
 
-    private static boolean isOwn(String name) {
+    static boolean isOwn(String name) {
         return FileKind.isOwnHistory(FileKind.HISTORY.directory() + "/" + name);
     }
 

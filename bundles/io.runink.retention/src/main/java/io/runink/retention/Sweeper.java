@@ -7,6 +7,7 @@ import io.runink.api.command.Retention;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.retention.RetentionLimits.Stored;
+import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.servicekit.history.RunGroup;
 import java.io.IOException;
@@ -19,9 +20,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -191,8 +194,7 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         Instant now = clock.instant();
-        Predicate<String> neededName =
-                kind.needed(image).or(new LatestParts(this::groups)::contains);
+        Predicate<String> neededName = needed(kind, image);
         Predicate<Stored> needed = it -> neededName.test(it.name());
         Predicate<Stored> free = it -> !it.isRecent(now) && own.test(it.name()) && !needed.test(it);
         List<Stored> expired = new ArrayList<>();
@@ -232,6 +234,33 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         delete(kind, limits.exceeding(owned, needed, now).stream().filter(free).toList());
+    }
+
+    /**
+     * A cluster splits a day of history into parts. Those whose runs have all left the Barn are not
+     * needed, so that a busy day cannot exceed the limit.
+     */
+    private Predicate<String> needed(RetainedDirectory kind, BarnImage image) {
+        Predicate<String> needed = kind.needed(image);
+        if (kind != RetainedDirectory.HISTORY) {
+            return needed.or(new LatestParts(this::groups)::contains);
+        }
+        Map<String, Set<String>> released = new HashMap<>();
+        return needed.and(name ->
+                SharedHistory.isOwn(name)
+                        || !released.computeIfAbsent(
+                                        HistoryFiles.day(name), day -> released(day, image))
+                                .contains(name));
+    }
+
+    private Set<String> released(String day, BarnImage image) {
+        try {
+            IndexedCatalog.Day indexed = catalog.days().get(day);
+            return indexed == null ? Set.of() : indexed.filesWithout(image.runs().keySet());
+        } catch (RuninkException | UncheckedIOException e) {
+            // The other files must expire even if the history cannot be read.
+            return Set.of();
+        }
     }
 
     private Collection<RunGroup> groups() {

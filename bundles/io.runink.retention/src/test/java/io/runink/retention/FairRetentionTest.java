@@ -6,6 +6,7 @@ import io.runink.api.node.HomeReplica;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.barn.state.testing.InMemoryBarn;
+import io.runink.barn.state.testing.Samples;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.service.run.RunFilter;
@@ -32,6 +33,7 @@ final class FairRetentionTest {
     private static final int RUNS_PER_DAY = 720;
 
     @TempDir Path home;
+    private final InMemoryBarn barn = new InMemoryBarn();
     private final List<RunRecord> quiet = new ArrayList<>();
     private final List<RunRecord> busy = new ArrayList<>();
 
@@ -77,7 +79,7 @@ final class FairRetentionTest {
                         mark,
                         InstantSource.fixed(START.plus(Duration.ofDays(9))))) {
             sweeper.bounds(Map.of(kind, new RetentionLimits(0, 1)));
-            sweeper.barn(new InMemoryBarn());
+            sweeper.barn(barn);
             for (int i = 0; i < 12_000 && Files.notExists(mark); i++) {
                 Thread.sleep(10);
             }
@@ -171,5 +173,37 @@ final class FairRetentionTest {
                 .doesNotContain(overruled, distinct.getFirst());
         assertThat(quiet.stream().mapToLong(it -> day(it).toFile().length()).sum())
                 .isLessThan(1 << 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"small, true", "large, false"})
+    void deploymentsOfOneScenarioShareOnlyIfTheirParametersAreEqual(String tenant, boolean retained)
+            throws Exception {
+        List<RunRecord> runs =
+                new ArrayList<>(List.of(TestRuns.ofTenant(9000, START, "a", tenant)));
+        Path oldest = write("lineage/ID.jsonl", runs.getFirst());
+        for (int i = 1; i < 20; i++) {
+            runs.add(TestRuns.ofTenant(9000 + i, START.plusSeconds(i), "b", "large"));
+            write("lineage/ID.jsonl", runs.getLast());
+        }
+        new RunFiles(home.resolve("history")).record(runs);
+
+        sweep(RetainedDirectory.LINEAGE);
+
+        assertThat(Files.exists(oldest)).isEqualTo(retained);
+    }
+
+    @Test
+    void aClusterThinsADayExceptForThePartsWithRunsInTheBarn() throws Exception {
+        new SharedHistory(home.resolve("history"), HomeReplica.NONE).importOwn();
+        RunRecord recent = busy.get(RUNS_PER_DAY - 3);
+        barn.submit(Samples.herd("farm"));
+        barn.submit(Samples.open(recent.run(), recent.started()));
+
+        sweep(RetainedDirectory.HISTORY);
+
+        assertThat(TestRuns.catalog(home).withPrefix("20261129"))
+                .contains(recent, quiet.getFirst())
+                .hasSizeLessThan(RUNS_PER_DAY / 2);
     }
 }

@@ -10,6 +10,7 @@ import io.runink.servicekit.testing.Samples;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Creates run records and catalogs. */
@@ -18,6 +19,38 @@ final class TestRuns {
 
     static IndexedCatalog catalog(Path home) {
         return new IndexedCatalog(new KernelInfo(home, home, true, Instant.EPOCH, "1"));
+    }
+
+    /** Returns a run of the one scenario that all tenants deploy with their own parameter. */
+    static RunRecord ofTenant(int number, Instant started, String deployment, String tenant) {
+        RunRecord run = run(number, started, deployment, "", RunStatus.COMPLETED);
+        RunOrigin origin =
+                new RunOrigin(
+                        deployment,
+                        "",
+                        "",
+                        "/alice",
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        null,
+                        new TreeMap<>(),
+                        "",
+                        null,
+                        "",
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of("tenant", tenant)));
+        return new RunRecord(
+                run.run(),
+                run.herd(),
+                "Tenants",
+                run.dagDigest(),
+                List.of(),
+                started,
+                run.status(),
+                List.of(),
+                run.report(),
+                origin,
+                run.span());
     }
 
     static RunRecord run(

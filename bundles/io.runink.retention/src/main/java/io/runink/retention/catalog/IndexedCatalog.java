@@ -206,6 +206,15 @@ public final class IndexedCatalog implements RunCatalog {
                                     () -> withRepetitions(it)));
         }
 
+        /** Returns the names of the files that have runs, but none with these IDs. */
+        public Set<String> filesWithout(Collection<String> ids) {
+            Set<Long> hashes = ids.stream().map(Block::hash).collect(Collectors.toSet());
+            Set<String> names =
+                    entries().map(Block.Entry::file).collect(Collectors.toCollection(HashSet::new));
+            entries().filter(it -> hashes.contains(it.id())).forEach(it -> names.remove(it.file()));
+            return names;
+        }
+
         /** Returns a lookup of the kinds of runs by their IDs. */
         public Function<String, Optional<RunKind>> kinds() {
             Map<Long, RunKind> kinds = new HashMap<>();
