@@ -1,14 +1,21 @@
 package io.runink.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.access.Principal;
 import io.runink.json.Json;
+import io.runink.servicekit.forward.CommandStream;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +44,7 @@ final class RemoteCommandsTest {
     @BeforeEach
     void reset() {
         bench.executed.clear();
+        bench.beforeOutput = _ -> {};
     }
 
     private HttpResponse<String> run(String words) {
@@ -129,5 +137,68 @@ final class RemoteCommandsTest {
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains("RNK-WEB-014");
         assertThat(bench.executed).isEmpty();
+    }
+
+    /** Loses the response within its third line, while the command is still running. */
+    private int reconnectAs(String user, StringBuilder out) throws Exception {
+        Semaphore lost = new Semaphore(0);
+        bench.next = new WebFixture.CommandResult(3, "c");
+        bench.beforeOutput =
+                it -> {
+                    it.started().accept("workflow 'w1'");
+                    it.out().print("a");
+                    it.out().print("b");
+                    lost.acquireUninterruptibly();
+                };
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(bench.url("/api/v1/commands"))
+                        .header("Authorization", "Bearer " + user)
+                        .POST(
+                                HttpRequest.BodyPublishers.ofString(
+                                        "{\"arguments\": [\"runs\", \"list\"]}"));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            CommandStream stream =
+                    new CommandStream(
+                            client,
+                            request,
+                            text -> {
+                                out.append(text);
+                                lost.release(text.equals("b") ? 1 : 0);
+                            },
+                            _ -> {});
+            byte[] start;
+            try (InputStream response =
+                    client.send(
+                                    request.setHeader("Authorization", "Bearer eve").build(),
+                                    HttpResponse.BodyHandlers.ofInputStream())
+                            .body()) {
+                start =
+                        response.readNBytes(
+                                "{\"started\":\"workflow 'w1'\"}\n{\"out\":\"a\"}\n{\"ou".length());
+            }
+            return stream.relay(new ByteArrayInputStream(start));
+        } finally {
+            lost.release();
+        }
+    }
+
+    @Test
+    void aClientThatReconnectsReceivesEachLineOnce() throws Exception {
+        StringBuilder out = new StringBuilder();
+
+        assertThat(reconnectAs("eve", out)).isEqualTo(3);
+        assertThat(out).hasToString("abc");
+        assertThat(bench.executed).hasSize(1);
+    }
+
+    @Test
+    void anotherUserCannotReconnectAndTheErrorNamesTheWork() {
+        StringBuilder out = new StringBuilder();
+
+        assertThatThrownBy(() -> reconnectAs("nobody", out))
+                .hasMessageContainingAll(
+                        "RNK-CLI-040", "workflow 'w1' is unknown", "runi workflows list");
+        assertThat(out).hasToString("a");
+        assertThat(bench.executed).hasSize(1);
     }
 }

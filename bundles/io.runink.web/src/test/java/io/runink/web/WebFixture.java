@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A server on loopback, with fake services and a fake command line. */
 final class WebFixture implements AutoCloseable, CommandLine {
@@ -28,6 +29,7 @@ final class WebFixture implements AutoCloseable, CommandLine {
     record CommandResult(int exit, String document) {}
 
     final List<Invocation> executed = Collections.synchronizedList(new ArrayList<>());
+    volatile Consumer<Invocation> beforeOutput = _ -> {};
     final List<Path> received = Collections.synchronizedList(new ArrayList<>());
     final TestSignIn signIn = new TestSignIn();
     final TestService service = new TestService();
@@ -64,6 +66,7 @@ final class WebFixture implements AutoCloseable, CommandLine {
     @Override
     public int execute(Invocation invocation) {
         executed.add(invocation);
+        beforeOutput.accept(invocation);
         invocation.files().uploads().values().forEach(it -> received.add(it.get()));
         invocation.out().print(next.document());
         invocation.out().flush();

@@ -11,10 +11,8 @@ import io.runink.service.ServiceError;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.forward.CommandStream;
 import io.runink.support.TlsTrust;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -128,18 +126,17 @@ final class RemoteServer implements AutoCloseable {
         if (!token.isEmpty()) {
             request.header("authorization", "Bearer " + token);
         }
+        CommandStream stream = new CommandStream(client, request, out::take, err::take);
         try {
             HttpResponse<InputStream> answer =
                     client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-            try (BufferedReader lines =
-                    new BufferedReader(
-                            new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
-                if (answer.statusCode() != 200) {
-                    throw refused(
-                            lines.lines().collect(Collectors.joining("\n")),
-                            exit(answer.statusCode()));
-                }
-                return CommandStream.relay(lines, out::take, err::take);
+            if (answer.statusCode() == 200) {
+                return stream.relay(answer.body());
+            }
+            try (InputStream error = answer.body()) {
+                throw refused(
+                        new String(error.readAllBytes(), StandardCharsets.UTF_8),
+                        exit(answer.statusCode()));
             }
         } catch (ConnectException | HttpConnectTimeoutException | SSLException e) {
             throw away(e);

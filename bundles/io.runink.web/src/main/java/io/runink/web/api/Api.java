@@ -80,7 +80,7 @@ public final class Api implements Responder {
                                 .map(Operation::action)
                                 .distinct()
                                 .toList());
-        this.commands = new RemoteCommands(kernel, commands, uploads);
+        this.commands = new RemoteCommands(kernel, commands, uploads, new CommandJournals());
         this.dispatcher = new Dispatcher(operations, services, uploads);
     }
 

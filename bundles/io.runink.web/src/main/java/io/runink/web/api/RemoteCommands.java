@@ -6,6 +6,7 @@ import io.runink.api.command.Invocation;
 import io.runink.api.command.KernelInfo;
 import io.runink.json.Json;
 import io.runink.service.Caller;
+import io.runink.servicekit.forward.CommandStream;
 import io.runink.web.http.HttpCall;
 import io.runink.web.http.Response;
 import io.runink.web.http.WebError;
@@ -16,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the allowed commands of {@code runi --server}. The response streams their output as lines of
  * JSON; the last line has the exit status.
  */
-record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) {
+record RemoteCommands(
+        KernelInfo kernel, CommandLine commands, Uploads uploads, CommandJournals journals) {
 
     /** Fits a file of 16 MiB in Base64 and the arguments. */
     private static final int BYTES_MAX = 24 << 20;
@@ -35,6 +38,18 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
     private record Attachment(String name, byte[] content) {}
 
     Response execute(Caller caller, HttpCall call, RateLimiter.Permit permit) {
+        String id =
+                Optional.of(call.header(CommandStream.ID))
+                        .filter(NAME.asMatchPredicate())
+                        .orElse("");
+        String received = call.header(CommandStream.RECEIVED);
+        if (!received.isEmpty()) {
+            return resume(
+                    caller,
+                    id,
+                    received.matches("\\d{1,18}") ? Long.parseLong(received) : -1,
+                    permit);
+        }
         int bytesMax = uploads.anyPermitted(caller) ? BYTES_MAX : Parameters.BODY_BYTES_MAX;
         Command command = parse(call.body().read(bytesMax));
         Attachment file = command.file();
@@ -57,22 +72,52 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
                             UploadedFile upload =
                                     file == null ? null : uploads.of(file.name(), file.content())) {
                         FileAccess files = upload == null ? FileAccess.REMOTE : upload.access();
-                        run(caller, command, files, new Lines(out));
+                        run(caller, command, files, id, out);
                     }
                 });
     }
 
+    /** Continues the response of a command that the same caller has started on this server. */
+    private Response resume(Caller caller, String id, long received, RateLimiter.Permit permit) {
+        CommandJournals.Journal journal =
+                journals.find(caller.who(), id)
+                        .filter(it -> it.continues(received))
+                        .orElseThrow(() ->
+                                WebError.BAD_REQUEST.exception(
+                                        "this server does not have the rest of the command's output",
+                                        "check whether the command took effect before you repeat it"));
+        return Response.streamed(
+                        "application/x-ndjson",
+                        out -> {
+                            try (permit) {
+                                for (long sent = received; journal.continues(sent); ) {
+                                    List<String> lines = journal.after(sent);
+                                    send(out, String.join("\n", lines));
+                                    sent += lines.size();
+                                }
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                            }
+                        })
+                .with(CommandStream.RECEIVED, Long.toString(received));
+    }
+
+    private static void send(OutputStream out, String line) throws IOException {
+        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
     /** Runs a command without the server's standard input and environment. */
-    private void run(Caller caller, Command command, FileAccess files, Lines lines)
-            throws IOException {
+    private void run(
+            Caller caller, Command command, FileAccess files, String id, OutputStream out) {
         Thread running = Thread.currentThread();
         // Other commands continue without their caller, but this one only prints.
-        Runnable disconnected =
-                command.arguments().contains("--follow") ? running::interrupt : () -> {};
+        boolean follows = command.arguments().contains("--follow");
+        Runnable disconnected = follows ? running::interrupt : () -> {};
+        Lines lines = new Lines(out, journals.begin(caller.who(), follows ? "" : id));
         Thread heartbeat = Thread.startVirtualThread(() -> lines.beat(disconnected));
-        int exit;
         try {
-            exit =
+            int exit =
                     commands.execute(
                             new Invocation(
                                     command.arguments(),
@@ -87,10 +132,12 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
                                     caller.who(),
                                     files,
                                     lines::started));
+            heartbeat.interrupt();
+            lines.write(Map.of("exit", exit));
         } finally {
             heartbeat.interrupt();
+            journals.end(caller.who(), id, lines.journal, lines.retain);
         }
-        lines.write(Map.of("exit", exit));
     }
 
     private static Command parse(byte[] body) {
@@ -115,32 +162,52 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
     }
 
     /** Writes each piece of output as one line of JSON. */
-    private record Lines(OutputStream out) {
+    private static final class Lines {
+        private final OutputStream out;
+        private final CommandJournals.Journal journal;
 
-        synchronized void write(Map<String, ?> line) throws IOException {
-            out.write((line.isEmpty() ? "" : Json.text(line)).getBytes(StandardCharsets.UTF_8));
-            out.write('\n');
-            out.flush();
+        /** Whether the command has started work or lost its client. */
+        private volatile boolean retain;
+
+        Lines(OutputStream out, CommandJournals.Journal journal) {
+            this.out = out;
+            this.journal = journal;
+        }
+
+        /**
+         * Does not throw, because a stream would then omit or repeat output that the journal needs.
+         */
+        synchronized void write(Map<String, ?> line) {
+            String text = Json.text(line);
+            journal.add(text);
+            boolean _ = deliver(text);
+        }
+
+        private synchronized boolean deliver(String text) {
+            try {
+                send(out, text);
+                return true;
+            } catch (IOException e) {
+                retain = true;
+                return false;
+            }
         }
 
         void started(String work) {
-            try {
-                write(Map.of("started", work));
-            } catch (IOException e) {
-                // The command continues without its caller.
-            }
+            retain = true;
+            write(Map.of("started", work));
         }
 
         PrintStream stream(String name) {
             return new PrintStream(
                     new OutputStream() {
                         @Override
-                        public void write(int one) throws IOException {
+                        public void write(int one) {
                             write(new byte[] {(byte) one}, 0, 1);
                         }
 
                         @Override
-                        public void write(byte[] bytes, int from, int length) throws IOException {
+                        public void write(byte[] bytes, int from, int length) {
                             if (length > 0) {
                                 // Commands print whole characters.
                                 String text =
@@ -155,14 +222,12 @@ record RemoteCommands(KernelInfo kernel, CommandLine commands, Uploads uploads) 
 
         void beat(Runnable disconnected) {
             try {
-                while (true) {
+                do {
                     Thread.sleep(ChangeStream.HEARTBEAT);
-                    write(Map.of());
-                }
+                } while (deliver(""));
+                disconnected.run();
             } catch (InterruptedException e) {
                 // The command has finished.
-            } catch (IOException e) {
-                disconnected.run();
             }
         }
     }
