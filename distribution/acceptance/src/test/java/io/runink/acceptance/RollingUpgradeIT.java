@@ -188,7 +188,7 @@ final class RollingUpgradeIT {
                                 "-ec",
                                 """
                                 git -C "$1" archive "$2" | tar -x
-                                exec "$3/bin/mvn" -o -q -B package -DskipTests \
+                                exec "$3/bin/mvn" -q -B package -DskipTests \
                                     -Dspotless.check.skip=true -pl distribution/assembly -am
                                 """,
                                 "sh",
