@@ -382,7 +382,7 @@ public final class RunsCommand {
     private int finished(RunResult result) {
         Console console = session.console();
         RunReport report = result.report();
-        console.answer(result, () -> new RunScreen(console, session.folders()).print(report));
+        console.answer(result, () -> new TaskScreen(session).printEnd(report));
         console.warn(report.warnings());
         // Some outputs of an abandoned commit may be visible.
         console.warn(report.problems());

@@ -1,6 +1,7 @@
 package io.runink.cli.run;
 
 import io.runink.api.error.RuninkException;
+import io.runink.api.run.RunReport;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.NumberFormatter;
@@ -46,6 +47,12 @@ record TaskScreen(Session session) {
             String more = numbers.count(parts.size() - ROWS_MAX);
             console.line("  and " + more + " more; use --json to list all");
         }
+    }
+
+    void printEnd(RunReport report) {
+        RunDetail run = find(report.run());
+        new RunScreen(session.console(), session.folders()).print(report, run);
+        boolean _ = printSummary(run);
     }
 
     @Nullable RunDetail find(String run) {
