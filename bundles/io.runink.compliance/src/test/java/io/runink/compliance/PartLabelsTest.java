@@ -307,6 +307,15 @@ final class PartLabelsTest {
     }
 
     @Test
+    void anAdmissionSeesTheTablesOfARunWhoseRecordHasExpired() throws IOException {
+        build(RunStatus.COMPLETED, "a guests x=email");
+        bench.runs.records.removeLast();
+
+        assertThat(PartCopies.latest(bench.context(), "inn").readers(DB + "guests"))
+                .containsOnly(DB + "a");
+    }
+
+    @Test
     void aTableMatchesWithoutItsDefaultSchemaOrItsAddress() {
         assertThat(Copies.mayBe("postgres://db:1/inn/public.a", "postgres://db:1/inn/a")).isTrue();
         assertThat(Copies.mayBe("dbt://other/INN.public.guests", DB + "guests")).isTrue();

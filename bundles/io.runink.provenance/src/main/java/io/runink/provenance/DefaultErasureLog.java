@@ -48,13 +48,21 @@ public final class DefaultErasureLog implements ErasureLog {
         List<Erasure> all = new ArrayList<>();
         try {
             for (Path file : files(folder, EXTENSION)) {
-                all.add(Json.read(Files.readAllBytes(file), Erasure.class));
+                all.add(read(file));
             }
         } catch (IOException e) {
             throw AtomicFile.unreadable(folder.toString(), e);
         }
         all.sort(Comparator.comparing(Erasure::asked).thenComparing(Erasure::id));
         return all;
+    }
+
+    private static Erasure read(Path file) throws IOException {
+        try {
+            return Json.read(Files.readAllBytes(file), Erasure.class);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("'" + file.getFileName() + "' is damaged", e);
+        }
     }
 
     @Override

@@ -85,14 +85,13 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
             List<List<Candidate>> series =
                     day
                             .lines()
-                            .filter(it -> changeable.contains(it.file()))
                             .collect(Collectors.groupingBy(it -> Owner.of(it.kind())))
                             .entrySet()
                             .stream()
                             .filter(it ->
                                     it.getValue().size() > QUIET_RUNS_PER_DAY
                                             && sizes.getOrDefault(it.getKey(), 0L) > share)
-                            .flatMap(it -> series(it.getValue()))
+                            .flatMap(it -> series(it.getValue(), changeable))
                             .toList();
             thin(series)
                     .forEach(it ->
@@ -104,10 +103,12 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
     }
 
     /** Groups the runs that have the same work and outcome, in the order in which they ended. */
-    private Stream<List<Candidate>> series(List<IndexedCatalog.Line> lines) {
+    private Stream<List<Candidate>> series(
+            List<IndexedCatalog.Line> lines, Set<String> changeable) {
         Map<List<Object>, List<Candidate>> byWork = new HashMap<>();
         for (IndexedCatalog.Line line : lines) {
-            List<RunRecord> runs = line.run().get().toList();
+            List<RunRecord> runs =
+                    changeable.contains(line.file()) ? line.run().get().toList() : List.of();
             if (!runs.isEmpty() && isRemovable(runs.getFirst())) {
                 RunRecord run = runs.getFirst();
                 RunReport report = Objects.requireNonNull(run.report());

@@ -3,6 +3,7 @@ package io.runink.retention;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.Bindings;
+import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
 import io.runink.retention.RetentionLimits.Stored;
@@ -44,7 +45,13 @@ record Owners(IndexedCatalog catalog) {
     /** The digests of the work and the outputs that a run may share with those of other owners. */
     record Use(Owner owner, List<String> shared) {
         static Use of(RunRecord run) {
-            Object work = List.of(run.herd(), run.scenario(), Bindings.of(run).parameters());
+            // The report of a task lacks its outputs, which may be the same for all parameters.
+            boolean task = Optional.ofNullable(run.origin()).map(RunOrigin::task).isPresent();
+            Object work =
+                    List.of(
+                            run.herd(),
+                            run.scenario(),
+                            task ? Map.of() : Bindings.of(run).parameters());
             return new Use(
                     Owner.of(RunKind.of(run)),
                     Stream.concat(

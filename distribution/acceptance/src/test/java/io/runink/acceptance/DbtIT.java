@@ -216,24 +216,35 @@ final class DbtIT {
                 .contains(firstDay.plusDays(1).toString());
         assertLabelsFollowTheColumns();
         assertThat(execute("diff", "-r", FILES + "/analytics", "analytics")).isEmpty();
-assertAnErasureCoversModelsAndMessages(id(first)); }
+        assertAnErasureCoversModelsAndMessages(id(first));
+    }
 
-private static void assertAnErasureCoversModelsAndMessages(String failed) throws Exception {
-// As with a database source, the erasure cannot learn the values that dbt has quoted.
-runi.write("customers.csv", "id,email\n");
-assertThat(erase()).contains("mart.contacts", "the output and artifacts of 'Model'");
-assertThat(runi.run("runs", "logs", failed).out()).contains(EMAIL);
-assertThat(herd.run("datasets", "status").out()).containsPattern("mart.contacts .* outdated +it was built before erasure");
+    private static void assertAnErasureCoversModelsAndMessages(String failed) throws Exception {
+        // As with a database source, the erasure cannot learn the values that dbt has quoted.
+        runi.write("customers.csv", "id,email\n");
+        assertThat(erase()).contains("mart.contacts", "the output and artifacts of 'Model'");
+        assertThat(runi.run("runs", "logs", failed).out()).contains(EMAIL);
+        assertThat(herd.run("datasets", "status").out())
+                .containsPattern("mart.contacts .* outdated +it was built before erasure");
 
-herd.strict().apply();
-assertThat(erase()).contains("mart.contacts").doesNotContain("the output and artifacts");
-assertThat(runi.run("runs", "logs", failed).exits(0).out() + runi.run("runs", "artifacts", failed, "run_results.json").exits(0).out()).doesNotContain(EMAIL);
-}
+        herd.strict().apply();
+        assertThat(erase()).contains("mart.contacts").doesNotContain("the output and artifacts");
+        assertThat(
+                        runi.run("runs", "logs", failed).exits(0).out()
+                                + runi.run("runs", "artifacts", failed, "run_results.json")
+                                        .exits(0)
+                                        .out())
+                .doesNotContain(EMAIL);
+    }
 
-private static String erase() {
-String request = herd.run("compliance", "erase", "1", "--request", "--json").json().path("request").asText();
-return runi.run("compliance", "approve", request, "--json").out();
-}
+    private static String erase() {
+        String request =
+                herd.run("compliance", "erase", "1", "--request", "--json")
+                        .json()
+                        .path("request")
+                        .asText();
+        return runi.run("compliance", "approve", request, "--json").out();
+    }
 
     private static void assertFailuresAreReported(Runi.Result result) throws IOException {
         String run = id(result);

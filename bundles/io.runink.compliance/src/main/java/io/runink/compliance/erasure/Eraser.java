@@ -162,7 +162,9 @@ final class Eraser {
     private List<Erasure.Left> left(TableFindings tables) throws IOException {
         SubjectRows rows = tables.into(find());
         boolean held = rows.locations().stream().anyMatch(it -> !it.held().isEmpty());
-        deleted(new PrintedOutput(context, all).eraseQuoted(erasure.herd(), held, unchanged::add));
+        deleted(
+                new PrintedOutput(context, all)
+                        .eraseQuoted(erasure.herd(), held, unchanged::add, unreached::add));
         unreached.addAll(rows.gaps().unreached(erasure.left()));
         // After the last search, whose slices have also read the rows.
         for (String node : SliceErasure.erase(context, approval, erasure.herd())) {

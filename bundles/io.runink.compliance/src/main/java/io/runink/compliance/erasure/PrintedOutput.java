@@ -19,12 +19,15 @@ import io.runink.service.provenance.ErasureLog;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.history.PartCopies;
 import io.runink.support.home.ArtifactFiles;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,8 +96,10 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
      *
      * @param held whether a legal hold applies to any rows of the person
      * @param left receives the output that is not overwritten
+     * @param unreached receives those of its places that another attempt can overwrite
      */
-    Erasure.Deleted eraseQuoted(String herd, boolean held, Consumer<Erasure.Left> left)
+    Erasure.Deleted eraseQuoted(
+            String herd, boolean held, Consumer<Erasure.Left> left, Consumer<String> unreached)
             throws IOException {
         Set<String> tasks = new PersonalOutputs(context, pipelines).partReaders();
         List<RunRecord> runs =
@@ -104,7 +109,8 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                                 .filter(it -> tasks.contains(PartOutputs.pipeline(it)))
                                 .toList();
         int lines = 0;
-        if (strict(herd) && !held && !context.files().isPartial(FileKind.LOGS)) {
+        boolean permitted = strict(herd) && !held;
+        if (permitted && !context.files().isPartial(FileKind.LOGS)) {
             for (RunRecord run : runs) {
                 lines += overwrite(run);
             }
@@ -114,28 +120,46 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                             + (strict(herd)
                                     ? ""
                                     : "; with possible-exposures = \"approve\", an erasure overwrites them");
-            runs.stream()
-                    .map(RunRecord::scenario)
-                    .distinct()
-                    .sorted()
-                    .forEach(it ->
-                            left.accept(
-                                    Erasure.Left.unsearched(
-                                            "the output and artifacts of '" + it + "'", why)));
+            for (String scenario :
+                    runs.stream().map(RunRecord::scenario).distinct().sorted().toList()) {
+                String place = "the output and artifacts of '" + scenario + "'";
+                left.accept(Erasure.Left.unsearched(place, why));
+                if (permitted) {
+                    unreached.accept(place);
+                }
+            }
+        }
+        if (!tasks.isEmpty() && unrecordedTasks()) {
+            left.accept(
+                    Erasure.Left.unsearched(
+                            "the output of runs whose records have expired",
+                            "their tasks may have quoted rows, which remain until the logs expire"));
         }
         return new Erasure.Deleted("text", directory().toString(), lines);
+    }
+
+    /** The herd of such a run is unknown, so its output must not be overwritten. */
+    private boolean unrecordedTasks() {
+        Set<String> ids = new HashSet<>(logged());
+        new StoredRuns(context).find(logged()).forEach(it -> ids.remove(it.run()));
+        Set<String> reported = PartCopies.stored(context);
+        return ids.stream()
+                .anyMatch(it ->
+                        reported.contains(it)
+                                || !new ArtifactFiles(context.kernel().home(), it)
+                                        .names()
+                                        .isEmpty());
     }
 
     /** Returns the runs that have output. If another node may have some, any run counts. */
     private Stream<RunRecord> printing() {
         boolean elsewhere = context.files().isPartial(FileKind.LOGS);
         PastRuns runs = new PastRuns(context);
-        List<String> logged =
-                Stream.ofNullable(directory().toFile().list()).flatMap(Stream::of).toList();
+
         Set<String> herds = Set.copyOf(pipelines.herds());
         return (elsewhere
                         ? runs.latestOfEach().stream()
-                        : runs.find(logged).filter(it -> !files(it).isEmpty()))
+                        : runs.find(logged()).filter(it -> !files(it).isEmpty()))
                 .filter(it -> herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL);
     }
 
@@ -178,5 +202,9 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
     private Path directory() {
         return OutputErasure.directory(context.kernel().home());
+    }
+
+    private List<String> logged() {
+        return Stream.ofNullable(directory().toFile().list()).flatMap(Stream::of).toList();
     }
 }

@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the jobs whose tasks must run again, because an erasure cannot change what they built. */
 final class JobErasures {
@@ -21,9 +23,14 @@ final class JobErasures {
      * @param started returns when a run was queued
      */
     static void addTo(List<Job> jobs, List<Erasure> erasures, Function<String, Instant> started) {
+        Set<String> latest =
+                jobs.stream()
+                        .filter(it -> !it.past && !it.retired)
+                        .flatMap(it -> it.reported.stream())
+                        .collect(Collectors.toSet());
         for (Job job : jobs) {
-            // All partitions report the same tables, so only the latest has to rebuild them.
-            if (job.reported.isEmpty() || job.past) {
+            // If partitions report the same tables, only the latest has to rebuild them.
+            if (job.reported.isEmpty() || (job.past && latest.containsAll(job.reported))) {
                 continue;
             }
             Instant read =
@@ -56,6 +63,7 @@ final class JobErasures {
     private static Predicate<String> names(Collection<String> uris) {
         return uris.stream()
                         .flatMap(it -> DatasetName.of(it).stream())
+                        .flatMap(it -> Stream.concat(Stream.of(it), it.aliases().stream()))
                         .map(DatasetName::uri)
                         .collect(Collectors.toSet())
                 ::contains;

@@ -172,7 +172,11 @@ final class StateRules {
     private static Optional<JobState> erased(Job job) {
         return job.erasure.isEmpty()
                 ? Optional.empty()
-                : because(Cause.REPAIR, "it was built before erasure " + job.erasure);
+                : because(
+                        Cause.REPAIR,
+                        "it was built before erasure "
+                                + job.erasure
+                                + "; a run removes the person only from the tables that it replaces");
     }
 
     private static Optional<JobState> withdrawn(Job job) {

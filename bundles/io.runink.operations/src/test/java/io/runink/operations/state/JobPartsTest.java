@@ -38,7 +38,7 @@ final class JobPartsTest {
             new Footprint(List.of(), List.of(), null, false, false, false, "", "", NODE);
     private static final Footprint LOAD = copy("source", "t0");
     private static final PartDatasets MODELS =
-            new PartDatasets(tables(0), tables(1), tables(1), List.of(), false);
+            new PartDatasets(tables(0), tables(1), tables(1), List.of(), "", false);
 
     private final List<RunGroup> runs = new ArrayList<>();
     private final Map<RunDefinition, Footprint> footprints = new HashMap<>();
@@ -206,7 +206,7 @@ final class JobPartsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, public.t5, REPAIR", "public.t0, other, REPAIR", "other, other, NONE"})
+    @CsvSource({"other, public.t5, REPAIR", "t0, other, REPAIR", "other, other, NONE"})
     void anErasureOutdatesTheModelsThatItConcerns(String deleted, String left, Cause expected) {
         erase(deleted, left);
         assertThat(states().values()).extracting(JobState::cause).startsWith(Cause.NONE, expected);
@@ -223,9 +223,10 @@ final class JobPartsTest {
         String retry = run("model", TASK, "");
         parts.put(
                 retry,
-                new PartDatasets(tables(0), tables(1), tables(1), List.of(retry, failed), false));
+                new PartDatasets(
+                        tables(0), tables(1), tables(1), List.of(retry, failed), "", false));
         assertThat(states().values())
                 .extracting(JobState::reason)
-                .contains("it was built before erasure e1");
+                .anyMatch(it -> it.startsWith("it was built before erasure e1"));
     }
 }

@@ -68,9 +68,14 @@ public record HomeStore(ServiceContext context) {
         if (run.status().ended()) {
             fetchFromPeers(() -> context.runs().bring(run.run()));
             if (Files.notExists(path(FileKind.LINEAGE, run.run() + ".jsonl"))) {
-                require(FileKind.LINEAGE, NOT_IMPORTED);
+                requireImported(FileKind.LINEAGE);
             }
         }
+    }
+
+    /** Throws if a node has not yet shared the files that it had before they were replicated. */
+    public void requireImported(FileKind kind) {
+        require(kind, NOT_IMPORTED);
     }
 
     /** Brings at least one kind of the files of an ended run into this home. */

@@ -17,6 +17,9 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,9 @@ public final class CommandStream {
 
     /** A command that has started no work is usually quicker to repeat than to wait for. */
     private static final int ATTEMPTS_WITHOUT_WORK = 3;
+
+    /** A frozen server can accept a connection without responding. */
+    private static final long ATTEMPT_SECONDS = 30;
 
     /** The responses of a busy server, and of a proxy that cannot reach it. */
     private static final Set<Integer> TRANSIENT = Set.of(429, 502, 503, 504);
@@ -108,9 +114,9 @@ public final class CommandStream {
                 work.isEmpty() ? i < ATTEMPTS_WITHOUT_WORK : System.nanoTime() - deadline < 0;
                 i++) {
             Thread.sleep(Duration.ofSeconds(1));
+            var attempt = client.sendAsync(again, HttpResponse.BodyHandlers.ofInputStream());
             try {
-                HttpResponse<InputStream> response =
-                        client.send(again, HttpResponse.BodyHandlers.ofInputStream());
+                HttpResponse<InputStream> response = attempt.get(ATTEMPT_SECONDS, TimeUnit.SECONDS);
                 if (response.statusCode() == 200
                         && response.headers().firstValue(RECEIVED).isPresent()) {
                     return response.body();
@@ -119,8 +125,8 @@ public final class CommandStream {
                 if (!TRANSIENT.contains(response.statusCode())) {
                     break;
                 }
-            } catch (IOException e) {
-                // The server is still unreachable.
+            } catch (IOException | ExecutionException | TimeoutException e) {
+                attempt.cancel(true);
             }
         }
         throw lost(work);

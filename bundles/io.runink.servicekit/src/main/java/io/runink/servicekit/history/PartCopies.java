@@ -61,6 +61,12 @@ public final class PartCopies {
      * parts of one are unavailable, because its tables would otherwise have no labels.
      */
     public static Copies latest(ServiceContext context, String herd) {
+        if (context.platformBarn().image().runs().values().stream()
+                .filter(it -> it.herd().equals(herd))
+                .flatMap(it -> Stream.ofNullable(it.origin()))
+                .anyMatch(it -> it.task() != null)) {
+            context.files().requireImported(FileKind.LINEAGE);
+        }
         Set<String> awaited =
                 runs(context.replica().sync().stream().filter(FileKind.LINEAGE::contains));
         Set<String> ids = new HashSet<>(stored(context));
@@ -69,28 +75,30 @@ public final class PartCopies {
         if (ids.isEmpty()) {
             return all.copies;
         }
+        List<RunRecord> recorded = new StoredRuns(context).find(ids).toList();
+        recorded.forEach(it -> ids.remove(it.run()));
         List<RunRecord> runs =
                 lastOfEach(
-                        new StoredRuns(context).find(ids).filter(it -> it.herd().equals(herd)),
-                        PartCopies::work);
+                        recorded.stream().filter(it -> it.herd().equals(herd)), PartCopies::work);
         // The parts of a running task are often in transit, and the previous copy will do.
         runs.stream()
                 .filter(it -> it.status().ended() && awaited.contains(it.run()))
                 .forEach(it ->
                         context.files().require(FileKind.LINEAGE, it.run() + PartFile.ENDING));
         Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        // Without its record, the herd and the time of a run are unknown. It counts as the oldest.
+        Set<String> flows = new HashSet<>();
+        for (String id : ids) {
+            if (flows.add(DATASETS.in(lineage, id).flow())) {
+                ReportedParts.in(lineage, id)
+                        .forEach(part -> part.written().ifPresent(it -> all.link(part, it)));
+            }
+        }
+        all.runs++;
         for (RunRecord run :
                 lastOfEach(
                         runs.stream(),
-                        it -> {
-                            PartDatasets used = DATASETS.in(lineage, it.run());
-                            return List.of(
-                                    it.dagDigest(),
-                                    it.status(),
-                                    used.inputs(),
-                                    used.outputs(),
-                                    used.built());
-                        })) {
+                        it -> List.of(it.dagDigest(), DATASETS.in(lineage, it.run()).flow()))) {
             all.add(run, ReportedParts.in(lineage, run.run()));
         }
         return all.copies;
@@ -133,6 +141,11 @@ public final class PartCopies {
             copies.replace(uri, runs);
         }
         busy.merge(uri, ended(run), RunGroup::later);
+        link(part, output);
+    }
+
+    private void link(TaskPart part, TaskPart.Output output) {
+        String uri = output.uri();
 
         String all = output.columns().isEmpty() ? Copies.ANY : "";
         part.inputs().forEach(it -> copies.add(new Copies.Link(it, all, uri, all), runs));

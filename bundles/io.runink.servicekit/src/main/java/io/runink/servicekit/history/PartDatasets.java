@@ -2,9 +2,12 @@ package io.runink.servicekit.history;
 
 import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
+import io.runink.json.Json;
+import io.runink.support.Sha256;
 import io.runink.support.home.PartFile;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
  * @param outputs including those of skipped parts
  * @param built the outputs of the parts that passed
  * @param attempts the runs that built them, because a retry reuses parts
+ * @param flow a digest that is equal for runs whose parts have copied the same columns
  * @param damaged whether the parts cannot be read
  */
 public record PartDatasets(
@@ -24,6 +28,7 @@ public record PartDatasets(
         List<String> outputs,
         List<String> built,
         List<String> attempts,
+        String flow,
         boolean damaged) {
 
     public static final PartDatasets NONE = of(List.of());
@@ -43,6 +48,13 @@ public record PartDatasets(
                         parts.stream()
                                 .filter(it -> it.status().passed() && it.output() != null)
                                 .map(TaskPart::run)),
+                Sha256.hex(
+                        Json.bytes(
+                                parts.stream()
+                                        .map(it ->
+                                                Arrays.asList(
+                                                        it.inputs(), it.output(), it.status()))
+                                        .toList())),
                 false);
     }
 
@@ -62,12 +74,13 @@ public record PartDatasets(
 
     /** Parses a file again only after it has changed. Thread-safe. */
     public static final class Cache {
-        /** An entry takes about 12 bytes for each part. */
-        private static final int RUNS_MAX = 5000;
+        /** An entry takes about 500 bytes, because runs with the same flow share their lists. */
+        private static final int RUNS_MAX = 50_000;
 
         private record Stamp(File file, long bytes, long modified) {}
 
         private final Map<Stamp, PartDatasets> known = new ConcurrentHashMap<>();
+        private final Map<String, PartDatasets> flows = new ConcurrentHashMap<>();
 
         /** Like {@link ReportedParts#in}, but does not throw for a damaged file. */
         public PartDatasets in(Path lineage, String run) {
@@ -75,14 +88,27 @@ public record PartDatasets(
             Stamp stamp = new Stamp(file, file.length(), file.lastModified());
             if (known.size() >= RUNS_MAX) {
                 known.clear();
+                flows.clear();
             }
             try {
                 return stamp.bytes() == 0
                         ? NONE
-                        : known.computeIfAbsent(stamp, _ -> of(ReportedParts.in(lineage, run)));
+                        : known.computeIfAbsent(
+                                stamp, _ -> compact(of(ReportedParts.in(lineage, run))));
             } catch (RuninkException e) {
-                return new PartDatasets(List.of(), List.of(), List.of(), List.of(), true);
+                return new PartDatasets(List.of(), List.of(), List.of(), List.of(), run, true);
             }
+        }
+
+        private PartDatasets compact(PartDatasets read) {
+            PartDatasets first = flows.computeIfAbsent(read.flow(), _ -> read);
+            return new PartDatasets(
+                    first.inputs(),
+                    first.outputs(),
+                    first.built(),
+                    read.attempts(),
+                    first.flow(),
+                    false);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.gateway.Gateway;
 import io.runink.servicekit.Services;
+import io.runink.servicekit.forward.CommandStream;
 import io.runink.web.http.HttpCall;
 import io.runink.web.http.ProblemResponse;
 import io.runink.web.http.Responder;
@@ -54,6 +55,11 @@ public final class Api implements Responder {
     private final RemoteCommands commands;
     private final Dispatcher dispatcher;
     private final RateLimiter limiter = new RateLimiter(System::nanoTime);
+
+    /**
+     * A command holds its first permit until it ends, so its reconnection is counted separately.
+     */
+    private final RateLimiter reconnections = new RateLimiter(System::nanoTime);
 
     /**
      * Creates the API.
@@ -114,8 +120,14 @@ public final class Api implements Responder {
         return switch (path) {
             case "openapi.json" ->
                     Preconditions.tagged(call, Response.of(200, Response.JSON, resource(path)), "");
-            case "commands" -> stream(who, it -> commands.execute(caller, call, it));
-            case "changes" -> stream(who, it -> changes.follow(caller, call, it));
+            case "commands" ->
+                    stream(
+                            (call.header(CommandStream.RECEIVED).isEmpty()
+                                            ? limiter
+                                            : reconnections)
+                                    .stream(who),
+                            it -> commands.execute(caller, call, it));
+            case "changes" -> stream(limiter.stream(who), it -> changes.follow(caller, call, it));
             default -> route(call, caller, method, segments);
         };
     }
@@ -126,8 +138,9 @@ public final class Api implements Responder {
     }
 
     /** Counts a stream against the caller's limit; the response releases the permit. */
-    private Response stream(Principal who, Function<RateLimiter.Permit, Response> response) {
-        RateLimiter.Permit permit = limiter.stream(who);
+    private static Response stream(
+            RateLimiter.Permit permit, Function<RateLimiter.Permit, Response> response) {
+
         try {
             return response.apply(permit);
         } catch (RuntimeException e) {

@@ -90,6 +90,7 @@ record RemoteCommands(
                         "application/x-ndjson",
                         out -> {
                             try (permit) {
+                                send(out, "");
                                 for (long sent = received; journal.continues(sent); ) {
                                     List<String> lines = journal.after(sent);
                                     send(out, String.join("\n", lines));
