@@ -3400,6 +3400,7 @@ export interface components {
         /** @enum {string} */
         DataVerdict: "same" | "different" | "uncertain" | "failed" | "skipped";
         Dataset: {
+            aliases: string[];
             columns: components["schemas"]["DatasetColumn"][];
             contract: string | null;
             herd: string;
@@ -3475,6 +3476,7 @@ export interface components {
         DatasetUse: {
             dag: string;
             declared: string | null;
+            inputs: string[] | null;
             lastRun: string | null;
             /** Format: date-time */
             lastStarted: string | null;

@@ -46,7 +46,7 @@ const detail = { ...runs[0], lock: [], settings: {}, links: {}, parameters: {}, 
 function catalog() {
   const layer = DATASETS / 5;
   const columns = (i) => Array.from({ length: 20 }, (_, n) => ({ name: `column_${n}`, personal: n === 0 && i % 10 === 0 }));
-  const datasets = Array.from({ length: DATASETS }, (_, i) => ({ herd: "wide", uri: `file:///lake/table_${i}.parquet`, type: "FILE", contract: null, writers: [], readers: [], includes: [], columns: columns(i) }));
+  const datasets = Array.from({ length: DATASETS }, (_, i) => ({ herd: "wide", uri: `file:///lake/table_${i}.parquet`, type: "FILE", contract: null, writers: [], readers: [], includes: [], aliases: [], columns: columns(i) }));
   const pipelines = datasets.slice(layer).map((output, i) => {
     const use = { pipeline: `Build table ${i + layer}`, dag: "sha256:d", node: "node", declared: null, lastRun: runs[0].run, lastStarted: runs[0].started };
     output.writers.push(use);

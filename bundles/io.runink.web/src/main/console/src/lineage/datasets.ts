@@ -17,14 +17,31 @@ export function findDataset(all: readonly Dataset[], name: string | null): Datas
   if (name === null) return undefined;
   return all.find((it) => it.uri === name)
     ?? all.find((it) => [...it.writers, ...it.readers].some((use) => use.declared === name))
-    ?? all.find((it) => tableName(it.uri) === tableName(name))
+    ?? all.find((it) => hasUri(it, name))
     ?? all.find((it) => file(it.uri) === name)
     ?? all.find((it) => it.uri.includes("*") && matches(it.uri, name));
 }
 
-/** Lineage has a dot after the database, where a table's URI has a slash. PostgreSQL's default schema is optional in both. */
+/** Returns whether a URI is one of the spellings that the server lists for a dataset. */
+export function hasUri(dataset: Dataset, uri: string): boolean {
+  return [dataset.uri, ...dataset.aliases].map(tableName).includes(tableName(uri));
+}
+
+/** Lineage has a dot after the database, where a table's URI has a slash. */
 function tableName(uri: string): string {
-  return uri.replace(/^(?!s3:)(\w+:\/\/[^/]+\/[^/]+)\//, "$1.").replace(/^(postgres:\/\/[^/]+\/[^.]+)\.public\./, "$1.");
+  return uri.replace(/^(?!s3:)(\w+:\/\/[^/]+\/[^/]+)\//, "$1.");
+}
+
+/** Returns the URIs of the datasets from which one is directly built. */
+export function upstream({ uri, herd, writers }: Dataset, all: readonly Dataset[]): string[] {
+  const readBy = (pipeline: string) => all.filter((it) => it.herd === herd && it.readers.some((use) => use.pipeline === pipeline)).map((it) => it.uri);
+  return [...new Set(writers.flatMap((it) => it.inputs ?? readBy(it.pipeline)))].filter((it) => it !== uri);
+}
+
+/** Returns the URIs of the datasets that are directly built from one. */
+export function downstream({ uri }: Dataset, all: readonly Dataset[]): string[] {
+  const inEachHerd = all.filter((it) => it.uri === uri);
+  return [...new Set(all.filter((it) => upstream(it, inEachHerd).includes(uri)).map((it) => it.uri))];
 }
 
 function matches(pattern: string, uri: string): boolean {

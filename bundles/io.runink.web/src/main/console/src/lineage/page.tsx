@@ -43,8 +43,10 @@ function Loaded({ datasets, pipelines, health }: { datasets: readonly Dataset[];
   // The inventory opens every DAG, so it is only fetched for the filter.
   const inventory = useAnswer<Schemas["PersonalDataReport"]>(personal ? query("compliance/personal", { herd: herd() }) : null);
   const graph = useMemo(() => {
-    const uris = [...new Set(inventory.data?.columns.map((it) => it.dataset))];
-    return buildGraph(datasets, pipelines, health.problems, new Set(uris.map((it) => findDataset(datasets, it)?.uri ?? it)), Date.now(), health.statuses);
+    const uris = (assumed: boolean) => [...new Set(inventory.data?.columns.filter((it) => it.assumed === assumed).map((it) => it.dataset))];
+    // One traced column makes a dataset certainly personal, so those come last.
+    const derived = new Map([true, false].flatMap((assumed) => uris(assumed).map((it) => [findDataset(datasets, it)?.uri ?? it, assumed] as const)));
+    return buildGraph(datasets, pipelines, health.problems, derived, Date.now(), health.statuses);
   }, [datasets, pipelines, health.problems, inventory.data]);
   const focus = findDataset(datasets, parameters.get("focus"))?.uri ?? parameters.get("focus");
   const focused = graph.nodes.find((it) => it.id === focus);

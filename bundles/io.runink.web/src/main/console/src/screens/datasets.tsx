@@ -1,6 +1,7 @@
 import { address, here, settle, to } from "../address";
 import { query as withQuery, useAnswer } from "../api";
-import { findDataset, graphLink, shortNames, useDatasets } from "../lineage/datasets";
+import { downstream, findDataset, graphLink, shortNames, upstream, useDatasets } from "../lineage/datasets";
+import { ReportedColumns } from "../lineage/reported";
 import type { Dag, Dataset, Lineage as ColumnLineage, Report, RunDetail, Schemas, SourceColumn } from "../model";
 import { refusal } from "../parts/deeds";
 import { Head, Section } from "../parts/frame";
@@ -65,6 +66,12 @@ function Names({ herd: of, uses }: { herd: string; uses: Dataset["writers"] }) {
   return <>{[...new Set(uses.map((it) => it.pipeline))].map((name) => <a key={name} class="each short" href={to(["pipelines", of, name])} title={plain(name)}>{plain(name)}</a>)}</>;
 }
 
+function Neighbors({ title, uris, all }: { title: string; uris: readonly string[]; all: readonly Dataset[] }) {
+  if (uris.length === 0) return null;
+  const name = shortNames(all.map((it) => it.uri));
+  return <><dt>{title}</dt><dd>{uris.map((at) => <a key={at} class="each short" href={to(["datasets"], { at })} title={plain(at)}>{name(at)}</a>)}</dd></>;
+}
+
 /** One dataset: its rows, its columns and their rules, and the pipelines around it. */
 function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
   const [writer] = of.writers;
@@ -78,11 +85,13 @@ function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
   const last = writer?.lastRun ? `runs/${encodeURIComponent(writer.lastRun)}` : null;
   const run = useAnswer<RunDetail>(last, true).data;
   const output = run?.report?.outputs.find((it) => it.name === writer?.node);
-  const made = useAnswer<ColumnLineage>(last && `${last}/lineage`, true).data?.outputs.find((it) => it.name === writer?.node);
+  const lineage = useAnswer<ColumnLineage>(last && `${last}/lineage`, true);
+  const made = lineage.data?.outputs.find((it) => it.name === writer?.node);
   return (
     <div class="sheet">
       <div>
         {run && output?.uri.startsWith("file:") && <Looked run={run} output={output} />}
+        {writer?.inputs && <ReportedColumns of={of} all={all} lineage={last ? lineage : null} />}
         {fields && (
           <Section title="Columns" aside={of.contract ? <>contract <a href={to(["contracts", fields.id], { version: fields.version })}>{plain(fields.id)} {fields.version}</a></> : "derived from the pipeline's steps"}>
             <Table head={<tr><th>Column</th><th class="wide">Type</th>{made && <th>Derived from</th>}<th class="grow wide">Personal data</th></tr>}>
@@ -96,7 +105,9 @@ function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
         <Section title="Lineage" aside={<a href={graphLink(of.uri)}>Show in graph</a>}>
           <dl class="pairs">
             <dt>Written by</dt><dd>{writer ? <Names herd={of.herd} uses={of.writers} /> : "external"}</dd>
-            <dt>Read by</dt><dd>{of.readers.length > 0 ? <Names herd={of.herd} uses={of.readers} /> : "no pipeline"}</dd>
+            <dt>Read by</dt><dd>{of.readers.length > 0 ? <Names herd={of.herd} uses={of.readers} /> : writer?.inputs ? "no other pipeline" : "no pipeline"}</dd>
+            <Neighbors title="Upstream" uris={upstream(of, all)} all={all} />
+            <Neighbors title="Downstream" uris={downstream(of, all)} all={all} />
           </dl>
         </Section>
         {run && output && <LastWritten run={run} output={output} />}

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { findDataset, shortNames } from "../../src/lineage/datasets";
+import { downstream, findDataset, shortNames, upstream } from "../../src/lineage/datasets";
 import { buildGraph, filterNodes, related, type Filter } from "../../src/lineage/model";
 import type { Dataset } from "../../src/model";
 
 const HOUR = 3_600_000;
-const use = (pipeline: string, hour = 0) => ({ pipeline, dag: "", node: "out", declared: null, lastRun: null, lastStarted: hour ? new Date(hour * HOUR).toISOString() : null });
-const dataset = (uri: string, rest: Partial<Dataset> = {}): Dataset => ({ uri, herd: "shop", type: "FILE", contract: null, writers: [], readers: [], includes: [], columns: [{ name: "id", personal: false }], ...rest });
+const use = (pipeline: string, hour = 0) => ({ pipeline, dag: "", node: "out", declared: null, inputs: null, lastRun: null, lastStarted: hour ? new Date(hour * HOUR).toISOString() : null });
+const dataset = (uri: string, rest: Partial<Dataset> = {}): Dataset => ({ uri, herd: "shop", type: "FILE", contract: null, writers: [], readers: [], includes: [], aliases: [], columns: [{ name: "id", personal: false }], ...rest });
 const load = { herd: "shop", name: "Load", dag: "", runs: [] };
 const PIPELINES = [load, { ...load, herd: "finance", name: "Sum" }];
 const DATASETS = [
@@ -18,13 +18,13 @@ const DATASETS = [
 ];
 
 function shown(filter: Partial<Filter>, derived: string[] = []): string[] {
-  return filterNodes(buildGraph(DATASETS, PIPELINES, new Map(), new Set(derived), 0), { focus: null, text: "", personal: false, ...filter }).map((node) => node.label);
+  return filterNodes(buildGraph(DATASETS, PIPELINES, new Map(), new Map(derived.map((uri) => [uri, false])), 0), { focus: null, text: "", personal: false, ...filter }).map((node) => node.label);
 }
 
 it("a dataset shows the most severe state that the server reports for its partitions", () => {
   const raw = { herd: "shop", dataset: "raw", partition: "", pipeline: "Load", node: "out", deployment: "", state: "current", reason: "", refreshable: false, acceptable: false, running: false, run: null, written: null } as const;
   const totals = { ...raw, herd: "finance", pipeline: "Sum" };
-  const { nodes } = buildGraph(DATASETS, PIPELINES, new Map(), new Set(), 8 * HOUR, [raw, totals, { ...totals, state: "outdated" }, totals]);
+  const { nodes } = buildGraph(DATASETS, PIPELINES, new Map(), new Map(), 8 * HOUR, [raw, totals, { ...totals, state: "outdated" }, totals]);
   expect(Object.fromEntries(nodes.map((node) => [node.label, node.detail]))).toMatchObject({ people: "External", raw: "Current, 3 h old", totals: "Outdated, 6 h old", new: "Not written yet" });
 });
 
@@ -56,4 +56,35 @@ it("a partition belongs to the dataset whose pattern it matches", () => {
   const all = [dataset("file:///a(1)/*.csv")];
   expect(findDataset(all, "file:///a(1)/2026-03-01.csv")).toBe(all[0]);
   expect(findDataset(all, "file:///a(1)/old/2026-03-01.csv")).toBeUndefined();
+});
+
+const model = (uri: string, inputs: string[], readers: Dataset["readers"] = []) => dataset(uri, { columns: [], writers: [{ ...use("Load"), inputs }], readers });
+const mart = model("mart", ["staged"], [use("Export")]);
+const MODELS = [...DATASETS.slice(0, 1), dataset("rates", { readers: [use("Load")] }), model("staged", ["people"]), mart, model("fx", ["rates"])];
+const TASK = "pipeline:shop/Load";
+
+it("reported datasets are linked to their own inputs, and their task to the first of each chain", () => {
+  const graph = buildGraph(MODELS, [load], new Map(), new Map(), 0);
+  const from = (id: string) => graph.edges.filter((edge) => edge.from === id).map((edge) => edge.to);
+  const around = (focus: string) => filterNodes(graph, { focus, text: "", personal: false }).map((node) => node.label);
+  expect(["people", "staged", TASK].map(from)).toEqual([["staged"], ["mart"], ["staged", "fx"]]);
+  expect(around("mart")).toEqual(["people", "staged", "mart", "Load"]);
+  expect(around(TASK)).toHaveLength(graph.nodes.length);
+  expect(filterNodes(graph, { focus: null, text: "", personal: true }).map((node) => node.id)).toEqual(["people", "staged", "mart", TASK]);
+  expect(graph.nodes.filter((node) => node.badge).map((node) => node.id)).toEqual(["people", "staged", "mart"]);
+});
+
+it("an output that a task only declares depends on all of its inputs", () => {
+  const { edges } = buildGraph([...MODELS, dataset("audit", { writers: [use("Load")] })], [load], new Map(), new Map(), 0);
+  expect([...related(edges, ["audit"])]).toEqual(["audit", TASK, "people", "rates"]);
+});
+
+it("the neighbors of a dataset come from parts and from the pipelines that read it", () => {
+  const all = [...MODELS, model("top", ["mart"]), dataset("file", { writers: [use("Export")] }), dataset("other", { herd: "finance", writers: [use("Export")] })];
+  expect([upstream(mart, all), downstream(mart, all)]).toEqual([["staged"], ["top", "file"]]);
+});
+
+it("personal data is only assumed unless it is traced or a contract marks it", () => {
+  const { nodes } = buildGraph(MODELS, [load], new Map(), new Map([["people", true], ["staged", false], ["mart", true]]), 0);
+  expect(nodes.flatMap((node) => node.badge ?? [])).toEqual(["personal", "personal", "assumed personal"]);
 });

@@ -22,6 +22,6 @@ it("parts are filtered by status and by name, ignoring case", () => {
 });
 
 it("the table of a part is found under its lineage name", () => {
-  const all = ["shop.mart.orders", "shop.orders"].map((name) => ({ uri: `postgres://db:5432/${name}`, writers: [], readers: [] }) as unknown as Dataset);
+  const all = ["shop.mart.orders", "shop.orders"].map((name) => ({ uri: `postgres://db:5432/${name}`, aliases: name === "shop.orders" ? ["postgres://db:5432/shop.public.orders"] : [], writers: [], readers: [] }) as unknown as Dataset);
   expect(["mart", "public", "other"].map((schema) => findDataset(all, `postgres://db:5432/shop/${schema}.orders`))).toEqual([...all, undefined]);
 });

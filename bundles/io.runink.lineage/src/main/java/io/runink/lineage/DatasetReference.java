@@ -82,7 +82,7 @@ record DatasetReference(ServiceContext context, String text) {
                                         || it.name().endsWith("/" + named)
                                         || it.name().endsWith("." + named))
                         .toList();
-        if (ending.stream().map(Trace::qualified).distinct().count() > 1) {
+        if (ending.stream().map(DatasetName::qualified).distinct().count() > 1) {
             throw TraceError.SEVERAL.exception(
                     "'" + named + "' matches " + ending.size() + " datasets",
                     "specify one of "

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -214,7 +215,8 @@ final class PipelineCatalogTest {
                                     "orders",
                                     "json://out/orders.json",
                                     "20260101-000001",
-                                    START.plusSeconds(1)));
+                                    START.plusSeconds(1),
+                                    null));
         }
         assertThat(catalog.dataset(bench.caller(), new CatalogName("", "orders.json")).readers())
                 .hasSize(1);
@@ -402,5 +404,12 @@ final class PipelineCatalogTest {
         assertThat(table.apply("staged").writers().getFirst().lastRun())
                 .isEqualTo("20260101-000002");
         assertThat(table.apply("skipped").writers().getFirst().lastRun()).isNull();
+
+        String database = "postgres://localhost:5432/dw.";
+        assertThat(Stream.of("raw", "staged", "skipped").map(table))
+                .map(it -> it.writers().getFirst().inputs())
+                .containsExactly(
+                        List.of(), List.of(database + "raw"), List.of(database + "public.mart"));
+        assertThat(table.apply("raw").aliases()).containsExactly(database + "public.raw");
     }
 }

@@ -316,9 +316,8 @@ public record DatasetLabel(
         }
 
         private static String qualified(String uri) {
-            return plain(uri.replaceFirst("^[^/]*//[^/]*", ""))
-                    .replace('/', '.')
-                    .replace(".public.", ".");
+            String name = plain(uri.replaceFirst("^[^/]*//[^/]*", "")).replace('/', '.');
+            return DatasetName.withoutDefaultSchema(name, '.');
         }
 
         private static String plain(String name) {

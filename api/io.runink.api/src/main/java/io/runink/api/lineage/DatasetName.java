@@ -5,8 +5,10 @@ import io.runink.api.dag.RemoteUri;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A dataset name that follows the OpenLineage naming conventions, as catalogs do.
@@ -20,6 +22,9 @@ public record DatasetName(String namespace, String name) {
     private static final String FILE = "file";
     private static final String BUCKETS = "s3";
     private static final String TOPICS = "kafka";
+
+    /** The schema of a PostgreSQL table whose name has none. */
+    private static final String DEFAULT_SCHEMA = "public.";
 
     public DatasetName {
         Objects.requireNonNull(namespace, "namespace is null");
@@ -84,5 +89,36 @@ public record DatasetName(String namespace, String name) {
         } catch (URISyntaxException e) {
             throw new IllegalStateException("not a path: " + name, e);
         }
+    }
+
+    /**
+     * Removes PostgreSQL's default schema from the name of a table.
+     *
+     * @param separator what follows the database: a slash in a URI, a dot in lineage
+     */
+    public static String withoutDefaultSchema(String table, char separator) {
+        return table.replace(separator + DEFAULT_SCHEMA, String.valueOf(separator));
+    }
+
+    /** Adds the schema that the name of a PostgreSQL table may omit. */
+    public DatasetName qualified() {
+        int dot = name.indexOf('.');
+        return namespace.startsWith("postgres:") && dot > 0 && dot == name.lastIndexOf('.')
+                ? new DatasetName(namespace, name.replace(".", "." + DEFAULT_SCHEMA))
+                : this;
+    }
+
+    /** Returns whether another name differs only by stating or omitting the default schema. */
+    public boolean isAlias(DatasetName other) {
+        // The lengths exclude most pairs cheaply.
+        return Math.abs(name.length() - other.name.length()) == DEFAULT_SCHEMA.length()
+                && qualified().equals(other.qualified());
+    }
+
+    /** Returns the other names of this dataset. */
+    public List<DatasetName> aliases() {
+        return Stream.of(qualified(), new DatasetName(namespace, withoutDefaultSchema(name, '.')))
+                .filter(this::isAlias)
+                .toList();
     }
 }

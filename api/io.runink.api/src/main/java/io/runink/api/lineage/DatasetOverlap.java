@@ -202,7 +202,7 @@ public final class DatasetOverlap {
             name = name.toUpperCase(Locale.ROOT);
         }
         name = DATABASES.contains(uri.scheme()) ? name.replace("\"", "") : name;
-        return uri.scheme().equals("postgres") ? name.replace("/public.", "/") : name;
+        return uri.scheme().equals("postgres") ? DatasetName.withoutDefaultSchema(name, '/') : name;
     }
 
     /**

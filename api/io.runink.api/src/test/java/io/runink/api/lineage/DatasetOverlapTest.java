@@ -102,4 +102,17 @@ final class DatasetOverlapTest {
         assertThat(DatasetOverlap.queries(source, uri, uri + "/events_????-??-??", ""))
                 .isEqualTo(reads);
     }
+
+    @ParameterizedTest
+    @CsvSource({"postgres, public, true", "postgres, shared, false", "sqlserver, public, false"})
+    void lineageAgreesOnTheDefaultSchema(String scheme, String schema, boolean same) {
+        String brief = scheme + "://db:1/shop/orders";
+        String full = scheme + "://db:1/shop/" + schema + ".orders";
+        DatasetName one = DatasetName.of(brief).orElseThrow();
+        DatasetName other = DatasetName.of(full).orElseThrow();
+
+        assertThat(DatasetOverlap.contains(brief, full)).isEqualTo(same);
+        assertThat(one.aliases().contains(other)).isEqualTo(same);
+        assertThat(other.aliases()).isEqualTo(same ? List.of(one) : List.of());
+    }
 }

@@ -70,6 +70,8 @@ public interface PipelineCatalog {
      * @param lastRun for a writer, the pipeline's last run or replay that wrote this dataset; for a
      *     reader, the ID of {@link Pipeline#lastCompleted}
      * @param lastStarted when that run started
+     * @param inputs the URIs of the datasets from which a task reports building this one; null for
+     *     readers and other writers, which may use all inputs of their pipeline
      */
     record DatasetUse(
             String pipeline,
@@ -77,7 +79,13 @@ public interface PipelineCatalog {
             @Nullable String node,
             @Nullable String declared,
             @Nullable String lastRun,
-            @Nullable Instant lastStarted) {}
+            @Nullable Instant lastStarted,
+            @Nullable List<String> inputs) {
+
+        public DatasetUse withInputs(List<String> uris) {
+            return new DatasetUse(pipeline, dag, node, declared, lastRun, lastStarted, uris);
+        }
+    }
 
     /**
      * A column of a dataset.
@@ -96,6 +104,7 @@ public interface PipelineCatalog {
      *     dead-letter queues and tasks, or the caller may not read contracts
      * @param includes the URIs of other written datasets that its readers also read, such as the
      *     files that match its pattern
+     * @param aliases other spellings of its URI, such as with or without a default schema
      */
     record Dataset(
             String herd,
@@ -105,7 +114,8 @@ public interface PipelineCatalog {
             List<DatasetUse> writers,
             List<DatasetUse> readers,
             List<DatasetColumn> columns,
-            List<String> includes) {}
+            List<String> includes,
+            List<String> aliases) {}
 
     /** A page of datasets. */
     record DatasetList(List<Dataset> datasets, int total, @Nullable String next) {}

@@ -26,8 +26,6 @@ public final class Trace {
     /** The maximum number of links; a larger graph would be unreadable. */
     private static final int LINKS_MAX = 2000;
 
-    private static final String DEFAULT_SCHEMA = ".public";
-
     private static final String WILDCARDS = "*?[{";
 
     /**
@@ -95,27 +93,11 @@ public final class Trace {
             return true;
         }
         if (!written.local() || !read.local()) {
-            // The lengths exclude most pairs cheaply.
-            return Math.abs(written.name().length() - read.name().length())
-                            == DEFAULT_SCHEMA.length()
-                    && qualified(written).equals(qualified(read));
+            return written.isAlias(read);
         }
         return read.name().startsWith(written.name() + "/")
                 || (written.name().startsWith(literalPrefix(read.name()))
                         && DatasetFiles.means(Path.of(read.name()), Path.of(written.name())));
-    }
-
-    /** Adds the schema that the name of a PostgreSQL table may omit. */
-    public static DatasetName qualified(DatasetName dataset) {
-        String name = dataset.name();
-        int dot = name.indexOf('.');
-        return dataset.namespace().startsWith("postgres:")
-                        && dot > 0
-                        && dot == name.lastIndexOf('.')
-                ? new DatasetName(
-                        dataset.namespace(),
-                        name.substring(0, dot) + DEFAULT_SCHEMA + name.substring(dot))
-                : dataset;
     }
 
     /** Avoids a regular expression, because it runs for each pair of datasets. */

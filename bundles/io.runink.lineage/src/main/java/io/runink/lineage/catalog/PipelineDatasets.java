@@ -116,7 +116,8 @@ public final class PipelineDatasets {
                             uses(bindings, true),
                             readers,
                             schema.columns(),
-                            includes),
+                            includes,
+                            name.aliases().stream().map(DatasetName::uri).toList()),
                     name);
         }
         return datasets;
@@ -127,15 +128,29 @@ public final class PipelineDatasets {
         Map<DatasetName, DatasetName> shorter = new HashMap<>();
         all.stream()
                 .map(Binding::dataset)
-                .filter(it -> !Trace.qualified(it).equals(it))
-                .forEach(it -> shorter.put(Trace.qualified(it), it));
+                .filter(it -> !it.qualified().equals(it))
+                .forEach(it -> shorter.put(it.qualified(), it));
         Map<String, List<Binding>> grouped = new TreeMap<>();
         for (Binding it : all) {
             DatasetName name = shorter.getOrDefault(it.dataset(), it.dataset());
+            DatasetUse use = respelled(it.use(), shorter);
             grouped.computeIfAbsent(it.herd() + "/" + name.uri(), _ -> new ArrayList<>())
-                    .add(new Binding(it.herd(), name, it.writes(), it.schema(), it.use()));
+                    .add(new Binding(it.herd(), name, it.writes(), it.schema(), use));
         }
         return grouped;
+    }
+
+    /** Replaces the URIs of reported inputs with those of their datasets. */
+    private static DatasetUse respelled(DatasetUse use, Map<DatasetName, DatasetName> shorter) {
+        List<String> inputs = use.inputs();
+        return inputs == null
+                ? use
+                : use.withInputs(
+                        inputs.stream()
+                                .flatMap(it -> DatasetName.of(it).stream())
+                                .map(it -> shorter.getOrDefault(it, it).uri())
+                                .distinct()
+                                .toList());
     }
 
     private List<Binding> reported(ServiceContext context, PipelineState pipeline) {
@@ -295,7 +310,8 @@ public final class PipelineDatasets {
                 endpoint == null ? null : endpoint.node(),
                 endpoint == null ? null : endpoint.uri(),
                 last == null ? null : last.run(),
-                last == null ? null : last.started());
+                last == null ? null : last.started(),
+                null);
     }
 
     /** Returns nothing if this node does not have the DAG, or cannot read its format. */

@@ -1,14 +1,18 @@
 package io.runink.lineage.catalog;
 
+import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunStatus;
+import io.runink.api.task.TaskPart;
 import io.runink.service.catalog.PipelineCatalog.DatasetUse;
 import io.runink.service.run.RunSummary;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.PartDatasets;
+import io.runink.servicekit.history.ReportedParts;
 import io.runink.support.home.FileKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Finds the datasets that the task of a pipeline has reported. Thread-safe. */
@@ -24,7 +29,14 @@ final class PipelineParts {
     /** The use of a dataset by the task. */
     record Use(String uri, boolean writes, DatasetUse use) {}
 
+    /** Identifies the parts of an ended run. An erasure can still change their datasets. */
+    private record Report(Path lineage, String run, PartDatasets datasets) {}
+
+    /** An entry takes about 100 bytes for each output. */
+    private static final int REPORTS_MAX = 1000;
+
     private final PartDatasets.Cache cache = new PartDatasets.Cache();
+    private final Map<Report, Map<String, List<String>>> links = new ConcurrentHashMap<>();
 
     /** Omits the inputs that the task writes itself, which would look like cycles. */
     List<Use> of(
@@ -34,9 +46,11 @@ final class PipelineParts {
         Path lineage = FileKind.LINEAGE.in(context.kernel().home());
         Map<String, DatasetUse> inputs = new LinkedHashMap<>();
         Map<String, DatasetUse> outputs = new LinkedHashMap<>();
+        Map<String, List<String>> upstream = new HashMap<>();
         for (RunSummary run : runs(pipeline).reversed()) {
             PartDatasets parts = cache.in(lineage, run.run());
             if (!parts.isEmpty()) {
+                upstream.putAll(links(new Report(lineage, run.run(), parts)));
                 String node = taskNodes.apply(run.dag()).orElse(null);
                 Function<String, DatasetUse> used =
                         uri ->
@@ -46,20 +60,52 @@ final class PipelineParts {
                                         node,
                                         uri,
                                         run.run(),
-                                        run.started());
+                                        run.started(),
+                                        null);
                 parts.inputs().forEach(it -> inputs.put(it, used.apply(it)));
                 parts.built().forEach(it -> outputs.put(it, used.apply(it)));
                 for (String uri : parts.outputs()) {
                     outputs.putIfAbsent(
-                            uri, new DatasetUse(pipeline.name, run.dag(), node, uri, null, null));
+                            uri,
+                            new DatasetUse(pipeline.name, run.dag(), node, uri, null, null, null));
                 }
             }
         }
         inputs.keySet().removeAll(outputs.keySet());
         List<Use> uses = new ArrayList<>();
         inputs.forEach((uri, use) -> uses.add(new Use(uri, false, use)));
+        upstream.forEach(
+                (uri, from) -> outputs.computeIfPresent(uri, (_, it) -> it.withInputs(from)));
         outputs.forEach((uri, use) -> uses.add(new Use(uri, true, use)));
         return uses;
+    }
+
+    /** Returns the inputs of each output, including those of skipped parts. */
+    private Map<String, List<String>> links(Report report) {
+        if (links.size() >= REPORTS_MAX) {
+            links.clear();
+        }
+        try {
+            return links.computeIfAbsent(report, PipelineParts::read);
+        } catch (RuninkException _) {
+            // The outputs then depend on all inputs of the task.
+            return Map.of();
+        }
+    }
+
+    private static Map<String, List<String>> read(Report report) {
+        Map<String, List<String>> inputs = new HashMap<>();
+        for (TaskPart part : ReportedParts.in(report.lineage(), report.run())) {
+            TaskPart.Output output = part.output();
+            if (output != null) {
+                List<String> from =
+                        inputs.computeIfAbsent(output.uri().intern(), _ -> new ArrayList<>());
+                part.inputs().stream()
+                        .filter(it -> !it.equals(output.uri()))
+                        .forEach(it -> from.add(it.intern()));
+            }
+        }
+        return inputs;
     }
 
     /** Returns the ended runs since the last completed one of each deployment, newest first. */
