@@ -95,7 +95,7 @@ export interface paths {
         put?: never;
         /**
          * Run a command
-         * @description Used by `runi --server`. Accepts only the commands and options that `x-runi` of an operation lists.
+         * @description Used by `runi --server`. Accepts only the commands and options that `x-runi` of an operation lists. A client can identify its command with the header `runink-command`. To resume a broken response, it repeats that header without a body, and specifies in `runink-received` how many nonempty lines it has.
          */
         post: operations["runCommand"];
         delete?: never;
@@ -4958,6 +4958,7 @@ export interface components {
             bytesRead: number;
             /** Format: int64 */
             bytesTotal: number;
+            parts: components["schemas"]["RunProgressPartCount"] | null;
             /** Format: int64 */
             quarantined: number;
             /** Format: int64 */
@@ -4965,6 +4966,12 @@ export interface components {
             steps: components["schemas"]["RunProgressStepProgress"][];
             /** Format: int64 */
             written: number;
+        };
+        RunProgressPartCount: {
+            /** Format: int32 */
+            finished: number;
+            /** Format: int32 */
+            total: number;
         };
         RunProgressStepProgress: {
             /** Format: int64 */

@@ -119,7 +119,8 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                     "its task may have quoted rows, which remain until the logs expire"
                             + (strict(herd)
                                     ? ""
-                                    : "; with possible-exposures = \"approve\", an erasure overwrites them");
+                                    : "; with possible-exposures = \"approve\", an erasure"
+                                            + " overwrites them");
             for (String scenario :
                     runs.stream().map(RunRecord::scenario).distinct().sorted().toList()) {
                 String place = "the output and artifacts of '" + scenario + "'";
@@ -133,7 +134,8 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
             left.accept(
                     Erasure.Left.unsearched(
                             "the output of runs whose records have expired",
-                            "their tasks may have quoted rows, which remain until the logs expire"));
+                            "their tasks may have quoted rows, which remain until the logs"
+                                    + " expire"));
         }
         return new Erasure.Deleted("text", directory().toString(), lines);
     }

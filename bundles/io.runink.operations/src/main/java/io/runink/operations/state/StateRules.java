@@ -176,7 +176,8 @@ final class StateRules {
                         Cause.REPAIR,
                         "it was built before erasure "
                                 + job.erasure
-                                + "; a run removes the person only from the tables that it replaces");
+                                + "; a run removes the person only from the tables that it"
+                                + " replaces");
     }
 
     private static Optional<JobState> withdrawn(Job job) {

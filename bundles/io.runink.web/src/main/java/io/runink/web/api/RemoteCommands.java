@@ -84,8 +84,8 @@ record RemoteCommands(
                         .filter(it -> it.continues(received))
                         .orElseThrow(() ->
                                 WebError.BAD_REQUEST.exception(
-                                        "this server does not have the rest of the command's output",
-                                        "check whether the command took effect before you repeat it"));
+                                        "this server cannot resume the command",
+                                        "check whether the command took effect"));
         return Response.streamed(
                         "application/x-ndjson",
                         out -> {
