@@ -70,6 +70,10 @@ class ColumnsTest(unittest.TestCase):
                 found = origins(sql)
                 self.assertTrue(found is None or "email" in found, found)
 
+    def test_tables_with_the_same_name_are_not_confused(self):
+        query = Query("select b.people.email x from a.people, b.people", "postgres", "db")
+        self.assertEqual(query.origins({it: ["email"] for it in query.tables}), {})
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -63,7 +63,7 @@ function layered(ids: readonly string[], edges: readonly Edge[]): Map<string, Po
   const centers = new Map<string, Point>();
   const rows: number[] = [];
   // A node follows its last input, so shared sources must precede those that feed only a few nodes.
-  const sources = [...nodes.values()].filter((it) => it.inputs === 0).sort((a, b) => b.outputs.length - a.outputs.length);
+  const sources = [...nodes.values()].filter((it) => it.inputs === 0).sort((a, b) => Math.max(1, b.outputs.length) - Math.max(1, a.outputs.length));
   // Sources come first. A node that is still unplaced after them is in a cycle, or downstream of one.
   const stack = [...sources, ...nodes.values()].reverse();
   for (let node = stack.pop(); node; node = stack.pop()) {

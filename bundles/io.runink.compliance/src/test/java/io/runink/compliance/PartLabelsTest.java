@@ -299,8 +299,8 @@ final class PartLabelsTest {
     @Test
     void anAdmissionSeesTheTablesOfEachRunOfOneVersion() throws IOException {
         version = "same";
-        build(RunStatus.FAILED, "a guests x=email");
-        build(RunStatus.FAILED, "b guests x=email");
+        build(RunStatus.COMPLETED, "a guests x=email");
+        build(RunStatus.COMPLETED, "b guests x=email");
 
         assertThat(PartCopies.latest(bench.context(), "inn").readers(DB + "guests"))
                 .containsOnly(DB + "a", DB + "b");

@@ -160,6 +160,15 @@ final class DbtIT {
         server.execute("INSERT INTO raw.gates VALUES ('flaky'), ('" + firstDay.plusDays(1) + "')");
         Runi.Result first = run("Model", "env=[\"PYTHONPATH=adapter\"]");
         assertFailuresAreReported(first);
+        assertThat(
+                        runi.run(
+                                        "lineage",
+                                        "postgres://localhost:"
+                                                + server.port()
+                                                + "/postgres/mart.orders")
+                                .exits(0)
+                                .out())
+                .contains("raw.orders");
         assertLabelsFollowTheColumns();
 
         // dbt-labs/dbt-core#7302: a killed process leaves no results.
@@ -337,17 +346,24 @@ final class DbtIT {
     }
 
     @Test
-    void noConstructHidesTheOriginOfAColumn() {
+    void theDriverTracesColumnsAndResumesBatches() {
         Path driver =
                 CHECKOUT.resolve(
                         "connectors/io.runink.connector.program/src/main/resources/io/runink/connector/program");
         assertThat(
                         new Runi(runi.folder())
                                 .with("PYTHONPATH", driver.toString())
-                                .program(runtime + "/bin/python3", "-B", FILES + "/columns_test.py")
+                                .program(
+                                        runtime + "/bin/python3",
+                                        "-B",
+                                        "-m",
+                                        "unittest",
+                                        "discover",
+                                        FILES.toString(),
+                                        "*_test.py")
                                 .run()
                                 .exits(0)
                                 .err())
-                .contains("Ran 2 tests");
+                .contains("Ran 4 tests");
     }
 }

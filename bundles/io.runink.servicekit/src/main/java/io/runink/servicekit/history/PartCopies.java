@@ -1,9 +1,7 @@
 package io.runink.servicekit.history;
 
 import io.runink.api.flow.DatasetLabel.Copies;
-import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
@@ -32,7 +30,9 @@ public final class PartCopies {
     public static final Comparator<RunRecord> OLDEST_FIRST =
             Comparator.comparing(PartCopies::began).thenComparing(RunRecord::run);
 
-    /** Most runs repeat the tables of others. Reading them all would delay every admission. */
+    /**
+     * Most runs repeat the tables of others. The cache identifies them without reading them again.
+     */
     private static final PartDatasets.Cache DATASETS = new PartDatasets.Cache();
 
     private final Copies copies = new Copies();
@@ -77,14 +77,13 @@ public final class PartCopies {
         }
         List<RunRecord> recorded = new StoredRuns(context).find(ids).toList();
         recorded.forEach(it -> ids.remove(it.run()));
-        List<RunRecord> runs =
-                lastOfEach(
-                        recorded.stream().filter(it -> it.herd().equals(herd)), PartCopies::work);
+        List<RunRecord> runs = recorded.stream().filter(it -> it.herd().equals(herd)).toList();
         // The parts of a running task are often in transit, and the previous copy will do.
-        runs.stream()
-                .filter(it -> it.status().ended() && awaited.contains(it.run()))
-                .forEach(it ->
-                        context.files().require(FileKind.LINEAGE, it.run() + PartFile.ENDING));
+        Stream.concat(
+                        ids.stream(),
+                        runs.stream().filter(it -> it.status().ended()).map(RunRecord::run))
+                .filter(awaited::contains)
+                .forEach(it -> context.files().require(FileKind.LINEAGE, it + PartFile.ENDING));
         Path lineage = FileKind.LINEAGE.in(context.kernel().home());
         // Without its record, the herd and the time of a run are unknown. It counts as the oldest.
         Set<String> flows = new HashSet<>();
@@ -102,13 +101,6 @@ public final class PartCopies {
             all.add(run, ReportedParts.in(lineage, run.run()));
         }
         return all.copies;
-    }
-
-    /** Parameters can select other tables, and each failure can leave other ones. */
-    private static Object work(RunRecord run) {
-        return run.status() == RunStatus.COMPLETED
-                ? List.of(run.dagDigest(), run.partition(), Bindings.of(run))
-                : run.run();
     }
 
     private static List<RunRecord> lastOfEach(

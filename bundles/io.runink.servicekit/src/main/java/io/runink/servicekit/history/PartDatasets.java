@@ -53,7 +53,10 @@ public record PartDatasets(
                                 parts.stream()
                                         .map(it ->
                                                 Arrays.asList(
-                                                        it.inputs(), it.output(), it.status()))
+                                                        it.inputs(),
+                                                        it.output(),
+                                                        it.status(),
+                                                        it.check()))
                                         .toList())),
                 false);
     }

@@ -81,8 +81,10 @@ class Attempt:
     def resume_batches(self, name: str, new_inputs: bool) -> None:
         """Retains where an unfinished microbatch model began, and the batches that still hold."""
         valid = self.plan.status(name) == "FAILED" and self.plan.unchanged(name) and not new_inputs
+        if getattr(self.plan.nodes[name].config, "incremental_strategy", "") == "microbatch":
+            self.states[name]["due"] = self.started.isoformat()
         for key, value in self.plan.state(name).items():
-            if key == "since" or (key == "done" and valid):
+            if key in ("due", "since") or (key == "done" and valid):
                 self.states[name][key] = value
 
     def batches(self, runner: Any, planned: dict[int, Any]) -> dict[int, Any]:
@@ -90,6 +92,11 @@ class Attempt:
         name, batches = runner.node.unique_id, list(planned.values())
         state = self.states[name]
         builder = runner.get_microbatch_builder(runner.node)
+        if "since" not in state and "due" in self.plan.state(name):
+            # The earlier attempts skipped the model.
+            size = runner.node.config.batch_size
+            end = builder.ceiling_timestamp(datetime.fromisoformat(state["due"]), size)
+            state["since"] = builder.build_start_time(end).isoformat()
         if batches and "since" in state and builder.is_incremental:
             since = min(datetime.fromisoformat(state["since"]), batches[0][0])
             start = builder.truncate_timestamp(since, runner.node.config.batch_size)
@@ -147,8 +154,8 @@ class Attempt:
         status = STATUSES.get(str(result.status), "FAILED")
         part, state = self.parts[name], self.states.get(name, {})
         if status == "SUCCEEDED":
-            state.pop("since", None)
-            state.pop("done", None)
+            for key in ("due", "since", "done"):
+                state.pop(key, None)
         elif getattr(result, "batch_results", None):
             # The period of the last batch is not over, so it can still get rows.
             over = [it for it in result.batch_results.successful if it[1] <= self.started]

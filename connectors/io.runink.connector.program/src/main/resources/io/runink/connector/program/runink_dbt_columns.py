@@ -27,6 +27,13 @@ HARMLESS_HOOK = re.compile(r"(?is)\s*(grant|revoke|analyze|create\s+(unique\s+)?
 # PostgreSQL's functions that SQLGlot does not know. Any other may read tables.
 PURE = re.compile(r"(?i)age|btrim|make_date|to_jsonb?|jsonb?_(agg|build_(object|array))")
 
+# The tables that some names can mean, either together or through the search path.
+NAMED_TABLES = """
+select nspname, relname from pg_class c join pg_namespace n on n.oid = relnamespace
+where relkind in ('r', 'p', 'v', 'm', 'f') and relname in ({0})
+and (nspname in ({0}) or pg_table_is_visible(c.oid)) order by 1, 2
+"""
+
 # A table, one of its columns, and whether the values are unchanged.
 Origin = tuple[Table, str, bool]
 
@@ -62,7 +69,7 @@ class Query:
 
     def origins(self, columns: dict[Table, list[str]]) -> dict[str, set[Origin]]:
         """Returns the result columns that can be traced, given the columns of the tables."""
-        if not all(columns.values()) or self.depends_on_order():
+        if not all(columns.values()) or self.depends_on_order() or self.has_namesakes():
             return {}
         self.columns = columns
         nested: dict[str, Any] = {}
@@ -89,6 +96,13 @@ class Query:
             except UntracedError:
                 continue
         return found
+
+    def has_namesakes(self) -> bool:
+        """SQLGlot confuses the tables of one query that differ only in their schemas."""
+        return any(
+            len({it.alias_or_name for it in scope.tables}) < len(scope.tables)
+            for scope in traverse_scope(self.tree)
+        )
 
     def depends_on_order(self) -> bool:
         """SQLGlot expands the asterisk of a join in another order than the database."""
@@ -151,6 +165,7 @@ class Tracer:
         self.database = database
         self.known: dict[Table, list[str]] = {}
         self.queries: dict[str, Query | None] = {}
+        self.resolved: dict[str, list[Table]] = {}
 
     def columns(self, name: Table) -> list[str]:
         if name not in self.known:
@@ -170,9 +185,25 @@ class Tracer:
 
     def inputs(self, node: Any) -> list[Table]:
         """Includes the tables that a query names without ref or source."""
-        query = self.query(node)
-        tables = self.plan.inputs(node) + (query.tables if query else [])
+        if node.unique_id not in self.resolved:
+            self.resolved[node.unique_id] = self.named_tables(node)
+        tables = self.plan.inputs(node) + self.resolved[node.unique_id]
         return [it for it in dict.fromkeys(tables) if it != table(node)]
+
+    def named_tables(self, node: Any) -> list[Table]:
+        """Asks PostgreSQL about the names without a schema, and all words of unparsed code."""
+        query = self.query(node)
+        tables = query.tables if query else []
+        code = "" if query else getattr(node, "compiled_code", None) or ""
+        names = {it[2] for it in tables if not it[1]}
+        names.update(re.findall(r"[\w$]+", f"{code} {code.lower()}"))
+        if not names or self.plan.adapter != "postgres":
+            return tables
+        literals = ", ".join(exp.Literal.string(it).sql("postgres") for it in sorted(names))
+        with self.adapter.connection_named("runink"):
+            _, rows = self.adapter.execute(NAMED_TABLES.format(literals), fetch=True)
+        found = [(self.database, str(schema), str(name)) for schema, name in rows]
+        return [it for it in tables if it[1] or it[2] not in {own[2] for own in found}] + found
 
     def trace(self, node: Any) -> dict[str, list[dict[str, Any]]]:
         """Returns the origins of each column that the node's table has."""
