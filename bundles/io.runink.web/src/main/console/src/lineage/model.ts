@@ -55,7 +55,8 @@ export function buildGraph(datasets: readonly Dataset[], pipelines: readonly Pip
     const sources = writers.flatMap(inputs).flatMap((it) => [it, ...(merged.get(it)?.includes ?? [])]);
     // Dead-letter queues and tasks declare no columns, and may copy whatever their pipeline reads.
     const copied = dataset.writers.some((it) => (it.inputs ? copies.has(id) : sources.some(marked)));
-    const possible = (dataset.columns.length === 0 && copied) || dataset.includes.some(marked);
+    // The columns of a reported dataset come from its readers, whose contracts may lack the marks.
+    const possible = ((dataset.columns.length === 0 || dataset.writers.some((it) => it.inputs)) && copied) || dataset.includes.some(marked);
     const assumed = derived.get(id) && !dataset.columns.some((it) => it.personal);
     const node = { id, dataset, label: name(id), badge: assumed ? `assumed ${PERSONAL}` : marked(id) ? PERSONAL : possible ? `may be ${PERSONAL}` : undefined };
     if (writers.length === 0) return { ...node, detail: dataset.includes.length > 0 ? `Includes ${many(dataset.includes.length, "dataset")}` : "External" };

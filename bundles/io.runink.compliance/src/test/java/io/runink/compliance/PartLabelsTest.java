@@ -12,6 +12,7 @@ import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Outcome;
+import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
@@ -21,6 +22,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.compliance.cluster.OutputErasure;
 import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.pipeline.CopiedKeys;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.json.Json;
@@ -313,6 +315,17 @@ final class PartLabelsTest {
 
         assertThat(PartCopies.latest(bench.context(), "inn").readers(DB + "guests"))
                 .containsOnly(DB + "a");
+    }
+
+    @Test
+    void aKeyIsFollowedIntoTheTablesThatHavePersonalData() throws IOException {
+        build(RunStatus.COMPLETED, "a guests guest=id", "b guests x=email", "c guests n=nights");
+        VisiblePipelines all = VisiblePipelines.of(bench.context(), bench.lineage(), "");
+        DatasetKey key = new DatasetKey(DB + "guests", "", "id", "", "Load@1.0.0", "");
+
+        assertThat(new CopiedKeys(bench.context(), all).of(Set.of(key)))
+                .extracting(it -> it.uri() + "." + it.column())
+                .containsOnly(DB + "a.guest", DB + "b.*");
     }
 
     @Test

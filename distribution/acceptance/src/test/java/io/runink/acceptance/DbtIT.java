@@ -236,6 +236,24 @@ final class DbtIT {
         assertThat(herd.run("datasets", "status").out())
                 .containsPattern("mart.contacts .* outdated +it was built before erasure");
 
+        runi.write(
+                "Contact.java",
+                """
+                import io.runink.api.*;
+                @Contract(id = "contact", version = "1.0.0")
+                record Contact(long id, @Pii String contact) {}
+                """);
+        runi.write(
+                "export.dsl",
+                """
+                @contract("Contact.java")
+                Scenario: Export
+                  @source("postgres://{warehouse}/mart.contacts", contract="Contact")
+                  @sink("csv://contacts.csv")
+                """);
+        assertThat(runi.run("run", "--scenario", "export.dsl", "--env", "dev").exits(0).err())
+                .contains("RNK-SLICE-054");
+
         herd.strict().apply();
         assertThat(erase()).contains("mart.contacts").doesNotContain("the output and artifacts");
         assertThat(

@@ -45,7 +45,7 @@ public record RunPart(
 
     /** Describes a part as of a run. A killed task cannot report the end of its parts. */
     public static RunPart of(TaskPart stored, RunRecord run) {
-        // What an earlier attempt left unfinished is this one's work, but not its failure.
+        // An unfinished part of an earlier attempt is this one's work, but not its failure.
         boolean due = !stored.run().equals(run.run()) && !stored.status().passed();
         TaskPart part = due ? stored.with(TaskPart.Status.PENDING) : stored;
         boolean ended = run.status().ended();

@@ -50,7 +50,7 @@ public final class RunTask {
     /** Enough digits of the Barn's ID to separate homes that share an external system. */
     private static final int ID_DIGITS = 8;
 
-    /** What the errors of a run promise, but only its commit can guarantee. */
+    /** The promise in the errors of a run, which does not hold for a task. */
     private static final String NO_EFFECT = "nothing was published";
 
     private final TaskNode node;

@@ -7,6 +7,7 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.compliance.cluster.ErasureLock;
+import io.runink.compliance.pipeline.CopiedKeys;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -98,6 +99,7 @@ public final class Suppressions {
                         .addAll(keys(person, it.by(), it.node()));
             }
         }
+        uncertain.addAll(new CopiedKeys(context, all).of(sources));
         for (PipelineRun by : all.versions()) {
             ColumnLabels labels = by.columns(context);
             for (Node end : by.ends().filter(it -> !labels.held(it).isEmpty()).toList()) {

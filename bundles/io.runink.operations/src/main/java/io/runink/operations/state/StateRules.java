@@ -176,8 +176,8 @@ final class StateRules {
                         Cause.REPAIR,
                         "it was built before erasure "
                                 + job.erasure
-                                + "; a run removes the person only from the tables that it"
-                                + " replaces");
+                                + "; first delete the person from the tables that a run does not"
+                                + " replace");
     }
 
     private static Optional<JobState> withdrawn(Job job) {

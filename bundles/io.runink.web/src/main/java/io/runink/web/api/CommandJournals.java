@@ -66,7 +66,7 @@ final class CommandJournals {
 
     private final Map<Key, Journal> journals = new LinkedHashMap<>();
 
-    /** Starts a journal. Nobody can find it if its ID is empty or in use. */
+    /** Starts a journal. It cannot be found if its ID is empty or in use. */
     synchronized Journal begin(Principal caller, String id) {
         Journal journal = new Journal();
         if (!id.isEmpty()) {

@@ -29,6 +29,15 @@ def wrap(owner: Any, name: str, wrapper: Callable[..., Any]) -> None:
     setattr(owner, name, lambda *values, **named: wrapper(original, *values, **named))
 
 
+def cancel_query(original: Callable[[Any], None], connection: Any) -> None:
+    """dbt-postgres terminates the session, which the server denies after a change of the role."""
+    try:
+        original(connection)
+    except DbtRuntimeError:
+        if not connection.handle.closed:
+            connection.handle.cancel()
+
+
 class Attempt:
     def __init__(self, request: dict[str, Any], send: Callable[..., None]) -> None:
         self.request = request
@@ -181,6 +190,8 @@ class Attempt:
     def execute_when_recorded(self, original: Callable[..., Any], selected: Any) -> Any:
         self.send(planned=True)
         adapter = get_adapter(self.task.config)
+        if self.plan.adapter == "postgres":
+            wrap(adapter.connections, "cancel", cancel_query)
         try:
             from runink_dbt_columns import Tracer
 
