@@ -95,6 +95,9 @@ public final class ComplianceFixture extends ServiceBench {
 
     Function<RowScan.Scan, List<String>> scanner = _ -> List.of();
 
+    /** The number of rows that a scan finds in each file. */
+    long fileRows;
+
     /** Runs each time that lineage is read. */
     Runnable onLineage = () -> {};
 
@@ -134,7 +137,7 @@ public final class ComplianceFixture extends ServiceBench {
                 RowScan.class,
                 (_, scan) -> {
                     scans.add(scan);
-                    return new RowScan.Findings(scanner.apply(scan));
+                    return new RowScan.Findings(scanner.apply(scan), scan.rows() >= fileRows);
                 });
         add(
                 Authorizer.class,

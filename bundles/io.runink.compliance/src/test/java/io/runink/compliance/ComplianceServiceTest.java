@@ -26,6 +26,7 @@ import io.runink.service.compliance.RetentionReport.DatasetRetention;
 import io.runink.service.compliance.RetentionReport.RetentionState;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.compliance.SignedReport.EvidenceEnvelope;
+import io.runink.service.preview.RowScan;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,14 +178,13 @@ final class ComplianceServiceTest {
         bench.run(START, "", "out.csv");
         bench.write("reports/mail.txt", "to ann@example.org");
         bench.scanner =
-                scan -> {
-                    Matcher salt = Pattern.compile("[0-9a-f-]{36}").matcher(scan.code());
-                    return salt.find() && scan.code().contains("Set.of(\"email\").contains(fold")
-                            ? List.of(
-                                    Sha256.hex(salt.group() + "ann@example.org").substring(0, 32)
-                                            + " E Mail")
-                            : List.of();
-                };
+                scan ->
+                        scan.arguments().stream()
+                                .filter(_ ->
+                                        scan.code().contains("Set.of(\"email\").contains(fold"))
+                                .map(salt -> Sha256.hex(salt + "ann@example.org").substring(0, 32))
+                                .map(digest -> digest + " E Mail")
+                                .toList();
 
         assertThat(service.leaks(owner, ALL).leaks())
                 .containsExactly(new LeakedValues("reports/mail.txt", Map.of("E Mail", 1)));
@@ -261,6 +259,35 @@ final class ComplianceServiceTest {
                 .filteredOn(it -> it.state() == RetentionState.EXPIRED)
                 .singleElement()
                 .matches(it -> it.dataset().endsWith("out/2026-01-01.csv"));
+    }
+
+    @Test
+    void maskingReportsTheRowsBeyondItsSample() throws IOException {
+        runTwoPartitions();
+        bench.fileRows = 1_000_000;
+        assertThat(service.masking(owner, ALL).unsearched()).isEmpty();
+
+        bench.fileRows++;
+
+        assertThat(service.masking(owner, ALL).unsearched().values())
+                .isNotEmpty()
+                .containsOnly("only its first 1000000 rows were searched");
+    }
+
+    /** The contract reader compiles equal code once. */
+    @Test
+    void aRepeatedSearchHasAnotherSaltButTheSameCode() throws IOException {
+        bench.run(START, "", "out.csv");
+        service.leaks(owner, ALL);
+        List<RowScan.Scan> first = List.copyOf(bench.scans);
+        bench.scans.clear();
+
+        service.leaks(owner, ALL);
+
+        assertThat(bench.scans)
+                .map(RowScan.Scan::code)
+                .isEqualTo(first.stream().map(RowScan.Scan::code).toList());
+        assertThat(bench.scans).isNotEqualTo(first);
     }
 
     @Test

@@ -43,7 +43,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -344,11 +343,8 @@ final class PartLabelsTest {
         Files.writeString(file, "\t\tkept\n\t\t" + line + "\n");
         bench.scanner =
                 scan ->
-                        Pattern.compile("[0-9a-f-]{36}")
-                                .matcher(scan.code())
-                                .results()
-                                .limit(1)
-                                .map(it -> digest(it.group()) + " mail_address")
+                        scan.arguments().stream()
+                                .map(salt -> digest(salt) + " mail_address")
                                 .toList();
 
         assertThat(bench.reports().leaks(bench.caller(), ComplianceFixture.ALL).leaks()).hasSize(1);

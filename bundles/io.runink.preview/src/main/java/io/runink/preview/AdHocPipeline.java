@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads datasets through generated pipelines. They run in isolated slices like any other, so no
@@ -188,21 +189,32 @@ final class AdHocPipeline {
      * @throws RuninkException if it does not complete
      */
     Result run(List<Input> inputs, String steps, String contracts) {
-        return run(inputs, steps, contracts, true);
+        return run(inputs, steps, contracts, null);
     }
 
-    /**
-     * Runs a pipeline, and optionally deletes its DAG afterwards.
-     *
-     * @param retain if false, the DAG must be unique, because another run could be using it
-     */
-    Result run(List<Input> inputs, String steps, String contracts, boolean retain) {
+    private Result run(
+            List<Input> inputs, String steps, String contracts, @Nullable List<String> arguments) {
         try {
-            return complete(inputs, steps, contracts, retain);
+            return complete(inputs, steps, contracts, arguments);
         } catch (RuninkException e) {
             throw new RuninkException(
                     e.problems().stream().map(AdHocPipeline::forCommandLine).toList());
         }
+    }
+
+    /**
+     * Applies a generated step function to a dataset. The DAG is deleted afterward, because an
+     * argument may be the digest of a short personal value, which can be guessed.
+     *
+     * @param java the content of a contract file, which can read {@code Arguments.ALL}
+     * @param arguments everything that differs between two calls of the same function
+     */
+    Result call(Input input, String step, String java, List<String> arguments) {
+        return run(
+                List.of(input),
+                "  @step(\"" + step + "\")\n",
+                java + StepArguments.SOURCE,
+                arguments);
     }
 
     /**
@@ -222,7 +234,8 @@ final class AdHocPipeline {
                         .replaceAll("\\b([a-z][a-z-]*)=\"([^\"]*)\"", "--option $1=$2"));
     }
 
-    private Result complete(List<Input> inputs, String steps, String contracts, boolean retain) {
+    private Result complete(
+            List<Input> inputs, String steps, String contracts, @Nullable List<String> arguments) {
         try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
             Path out = scratch.path().resolve("rows.json");
             // The name of the sink makes the DAG unique.
@@ -247,12 +260,16 @@ final class AdHocPipeline {
                                                     SCENARIO, "", List.of(), herd, scratch.path())
                                             .withoutAnalysis())
                             .orThrow();
+            if (arguments != null) {
+                compiled =
+                        StepArguments.bind(context.compiler(), compiled, arguments, scratch.path());
+            }
             DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
             try {
                 RunReport report = run(archive, scratch.path());
                 return new Result(archive.dag(), read(out), report);
             } finally {
-                if (!retain) {
+                if (arguments != null) {
                     context.files().delete(archive.jar());
                 }
             }

@@ -149,11 +149,11 @@ public final class DefaultRowScan implements RowScan {
         ResolvedDataset dataset = ResolvedDataset.of(scan.uri(), scan.options(), context);
         AdHocPipeline.Result result =
                 new AdHocPipeline(context, scan.herd(), scan.options().keySet())
-                        .run(
-                                List.of(new AdHocPipeline.Input(dataset, arguments)),
-                                "  @step(\"Look\")\n",
+                        .call(
+                                new AdHocPipeline.Input(dataset, arguments),
+                                "Look",
                                 CONTRACTS.formatted(scan.nested(), scan.chosen(), scan.code()),
-                                false);
+                                scan.arguments());
         return new Findings(result.rows(), result.report().rows().read() <= scan.rows());
     }
 }

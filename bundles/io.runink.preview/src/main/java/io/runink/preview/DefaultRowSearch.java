@@ -52,6 +52,10 @@ public final class DefaultRowSearch implements RowSearch {
             import java.util.concurrent.atomic.AtomicInteger;
 
             class Search {
+                private static final String SALT = Arguments.ALL.get(0);
+                private static final String FOLDED = Arguments.ALL.get(1);
+                private static final String EXACT = Arguments.ALL.get(2);
+                private static final int ROWS_MAX = Integer.parseInt(Arguments.ALL.get(3));
                 private static final AtomicInteger FOUND = new AtomicInteger();
                 private static final AtomicInteger OTHER_CASE = new AtomicInteger();
 
@@ -69,17 +73,17 @@ public final class DefaultRowSearch implements RowSearch {
                     }
                     String text = String.valueOf(row.sought()).strip();
                     if (!digest(text.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT))
-                            .equals("%s")) {
+                            .equals(FOLDED)) {
                         return Optional.empty();
                     }
-                    boolean exact = digest(text).equals("%s");
-                    return (exact ? FOUND : OTHER_CASE).incrementAndGet() <= %d
+                    boolean exact = digest(text).equals(EXACT);
+                    return (exact ? FOUND : OTHER_CASE).incrementAndGet() <= ROWS_MAX
                             ? Optional.of(new Found(exact ? "%s" : "case"))
                             : Optional.empty();
                 }
 
                 static String digest(String text) throws NoSuchAlgorithmException {
-                    byte[] salted = ("%s" + text).getBytes(StandardCharsets.UTF_8);
+                    byte[] salted = (SALT + text).getBytes(StandardCharsets.UTF_8);
                     return HexFormat.of()
                             .formatHex(MessageDigest.getInstance("SHA-256").digest(salted));
                 }
@@ -128,18 +132,15 @@ public final class DefaultRowSearch implements RowSearch {
         boolean header = !ColumnLayout.readsByPosition(search.source().node());
         String columns = header ? sought(column, value) : columns(search.contract(), column, value);
         AdHocPipeline.Result result =
-                pipeline.run(
-                        List.of(new AdHocPipeline.Input(dataset, options)),
-                        "  @step(\"Find\")\n",
-                        CONTRACTS.formatted(
-                                columns,
+                pipeline.call(
+                        new AdHocPipeline.Input(dataset, options),
+                        "Find",
+                        CONTRACTS.formatted(columns, EXACT),
+                        List.of(
+                                salt,
                                 digest(salt + RowSearch.foldCase(value.text())),
                                 digest(salt + value.text()),
-                                search.rowsMax(),
-                                EXACT,
-                                salt),
-                        // A digest of a short value can be guessed.
-                        false);
+                                Integer.toString(search.rowsMax())));
         List<Found> positions = positions(context, result);
         List<Found> exact = new ArrayList<>();
         List<Found> otherCase = new ArrayList<>();

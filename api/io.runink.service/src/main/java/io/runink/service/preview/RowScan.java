@@ -27,6 +27,8 @@ public interface RowScan {
      *     {@code buyer..email}, and a key that looks like an address {@code buyer..@}. Each null
      *     column and member yields an empty value, as does each object, under its path with a dot
      *     and an opening brace
+     * @param arguments lines that the code reads from {@code Arguments.ALL}. Salts and digests
+     *     belong here, because code that differs between two scans is compiled twice
      */
     record Scan(
             String herd,
@@ -36,7 +38,8 @@ public interface RowScan {
             String chosen,
             String code,
             Map<String, List<String>> options,
-            boolean nested) {
+            boolean nested,
+            List<String> arguments) {
         /** Creates a scan in which no row is chosen. */
         public Scan(
                 String herd,
@@ -45,7 +48,7 @@ public interface RowScan {
                 long rows,
                 String code,
                 Map<String, List<String>> options) {
-            this(herd, workspace, uri, rows, "return false;", code, options, false);
+            this(herd, workspace, uri, rows, "return false;", code, options, false, List.of());
         }
     }
 

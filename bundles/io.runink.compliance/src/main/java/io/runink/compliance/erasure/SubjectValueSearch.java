@@ -40,9 +40,10 @@ import java.util.stream.Stream;
 record SubjectValueSearch(
         ServiceContext context, DatasetServices datasets, SubjectKey key, List<PipelineRun> all) {
 
-    /** A Java string literal is limited to 65,535 bytes. */
-    private static final int DIGESTS_MAX = 1_900;
-
+    /**
+     * The arguments of all scans are the salt, the digests of the key with and without folded case,
+     * and the digests of the person's values that have been found.
+     */
     @SuppressWarnings("InlineFormatString")
     private static final String CHOSEN =
             """
@@ -52,10 +53,11 @@ record SubjectValueSearch(
                 boolean caseless = Set.of(%s).contains(column);
                 String value = it.getValue();
                 if (caseless) value = value.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
-                String text = "%s" + value;
+                String text = Arguments.ALL.getFirst() + value;
                 MessageDigest digest = MessageDigest.getInstance("SHA-256");
                 byte[] sum = digest.digest(text.getBytes(StandardCharsets.UTF_8));
-                if (HexFormat.of().formatHex(sum).equals(caseless ? "%s" : "%s")) return true;
+                String key = Arguments.ALL.get(caseless ? 1 : 2);
+                if (HexFormat.of().formatHex(sum).equals(key)) return true;
             }
             return false;
             """;
@@ -64,7 +66,8 @@ record SubjectValueSearch(
             """
             if (!Set.of(%s).contains(fold(column)) || value.length() < %d) return null;
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] sum = digest.digest(("%s" + value).getBytes(StandardCharsets.UTF_8));
+            String salt = Arguments.ALL.getFirst();
+            byte[] sum = digest.digest((salt + value).getBytes(StandardCharsets.UTF_8));
             String digested = HexFormat.of().formatHex(sum, 0, 16);
             """;
 
@@ -80,9 +83,7 @@ record SubjectValueSearch(
             """
             class Own {
                 static final Set<String> ALL =
-                        java.util.stream.Stream.of(%s)
-                                .flatMap(it -> Arrays.stream(it.split(" ")))
-                                .collect(java.util.stream.Collectors.toSet());
+                        Set.copyOf(Arguments.ALL.subList(3, Arguments.ALL.size()));
                 static final Set<String> TOLD =
                         java.util.concurrent.ConcurrentHashMap.newKeySet();
             }
@@ -218,13 +219,13 @@ record SubjectValueSearch(
         PersonalValues words = PersonalValues.none();
         List<Read> read = read();
         for (Read it : read) {
-            for (String found : scan(it, words, OWN, "")) {
+            for (String found : scan(it, words, OWN, List.of())) {
                 String[] parts = found.split(" ", 2);
                 words.columns().put(parts[0], parts[1]);
             }
         }
         if (!words.columns().isEmpty()) {
-            String own = literals(List.copyOf(words.columns().keySet()));
+            List<String> own = List.copyOf(words.columns().keySet());
             for (Read it : read) {
                 scan(it, words, SHARED, own).forEach(words.columns()::remove);
             }
@@ -267,7 +268,7 @@ record SubjectValueSearch(
                 it.personal(), it.scanned(SubjectScope.declared(it.contract()).stream()));
     }
 
-    private List<String> scan(Read read, PersonalValues words, String code, String own) {
+    private List<String> scan(Read read, PersonalValues words, String code, List<String> own) {
         PipelineRun by = read.by();
         SourceFormat format = new SourceFormat(by, read.source());
         String chosen =
@@ -275,17 +276,15 @@ record SubjectValueSearch(
                         read.names(it -> key.columns(it).stream()),
                         read.names(it ->
                                 key.columns(it).stream()
-                                        .filter(column -> key.ignoresCase(column.name()))),
-                        words.salt(),
-                        Sha256.hex(words.salt() + RowSearch.foldCase(key.value())),
-                        Sha256.hex(words.salt() + key.value()));
-        List<Object> values = new ArrayList<>(own.isEmpty() ? List.of() : List.of(own));
-        values.addAll(
-                List.of(
-                        PersonalValues.literals(
-                                read.readers().stream().flatMap(SubjectValueSearch::identifying)),
-                        PersonalValues.LENGTH_MIN,
-                        words.salt()));
+                                        .filter(column -> key.ignoresCase(column.name()))));
+        String columns =
+                PersonalValues.literals(
+                        read.readers().stream().flatMap(SubjectValueSearch::identifying));
+        List<String> arguments = new ArrayList<>();
+        arguments.add(words.salt());
+        arguments.add(Sha256.hex(words.salt() + RowSearch.foldCase(key.value())));
+        arguments.add(Sha256.hex(words.salt() + key.value()));
+        arguments.addAll(own);
         RowScan.Scan scan =
                 new RowScan.Scan(
                         by.run().herd(),
@@ -293,9 +292,10 @@ record SubjectValueSearch(
                         by.uris(read.source()),
                         Long.MAX_VALUE,
                         chosen,
-                        code.formatted(values.toArray()),
+                        code.formatted(columns, PersonalValues.LENGTH_MIN),
                         format.options(),
-                        true);
+                        true,
+                        arguments);
         try {
             return datasets.scan().get().scan(context.caller(), scan).values();
         } catch (RuninkException e) {
@@ -307,14 +307,5 @@ record SubjectValueSearch(
             }
             throw e;
         }
-    }
-
-    private static String literals(List<String> digests) {
-        List<String> literals = new ArrayList<>();
-        for (int from = 0; from < digests.size(); from += DIGESTS_MAX) {
-            int to = Math.min(digests.size(), from + DIGESTS_MAX);
-            literals.add('"' + String.join(" ", digests.subList(from, to)) + '"');
-        }
-        return String.join(", ", literals);
     }
 }

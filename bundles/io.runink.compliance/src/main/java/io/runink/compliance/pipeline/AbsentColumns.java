@@ -117,7 +117,8 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
                         "return false;",
                         NAMES.formatted(PersonalValues.literals(format.structure())),
                         format.options(),
-                        true);
+                        true,
+                        List.of());
         List<String> seen;
         try {
             seen = datasets.scan().get().scan(context.caller(), scan).values();

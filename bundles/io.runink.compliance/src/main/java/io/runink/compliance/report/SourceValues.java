@@ -44,7 +44,8 @@ final class SourceValues {
             """
             if (!Set.of(%s).contains(fold(column)) || value.length() < %d) return null;
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] sum = digest.digest(("%s" + value).getBytes(StandardCharsets.UTF_8));
+            String salt = Arguments.ALL.getFirst();
+            byte[] sum = digest.digest((salt + value).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(sum, 0, 16) + " " + column;
             """;
 
@@ -200,9 +201,10 @@ final class SourceValues {
                         it.by.scheme(it.source) + "://" + it.files,
                         ROWS_MAX,
                         "return false;",
-                        DIGEST.formatted(columns, PersonalValues.LENGTH_MIN, values.salt()),
+                        DIGEST.formatted(columns, PersonalValues.LENGTH_MIN),
                         it.format().options(),
-                        true);
+                        true,
+                        List.of(values.salt()));
         try {
             RowScan.Findings found = datasets.scan().get().scan(context.caller(), scan);
             found.values().stream()
