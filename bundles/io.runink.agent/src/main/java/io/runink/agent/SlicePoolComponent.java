@@ -32,6 +32,7 @@ public final class SlicePoolComponent implements SlicePool, SliceMonitor {
 
     private final WarmPool slices;
     private final CommandLauncher commands;
+    private final boolean temporary;
 
     @Activate
     public SlicePoolComponent(
@@ -40,9 +41,11 @@ public final class SlicePoolComponent implements SlicePool, SliceMonitor {
             @Reference Plugins plugins,
             @Reference NodeSettings settings) {
         long automatic = Math.min(PoolPolicy.BUDGET_BYTES_MAX, SystemMemory.available() / 8);
-        // A single-command kernel exits before a slice could be used again.
-        LongSupplier budget =
-                () -> kernel.stays() ? settings.idleSliceBytes().orElse(automatic) : 0;
+        // A single-command kernel exits before a slice could be used again, except in the
+        // temporary home in which a check runs all its tests.
+        boolean keeps = kernel.stays() || kernel.temporary();
+        LongSupplier budget = () -> keeps ? settings.idleSliceBytes().orElse(automatic) : 0;
+        this.temporary = kernel.temporary();
         this.slices =
                 new WarmPool(
                         new SliceLauncher(kernel, launcher, plugins),
@@ -76,7 +79,8 @@ public final class SlicePoolComponent implements SlicePool, SliceMonitor {
 
     @Override
     public PoolFigures pool() {
-        return slices.pool();
+        // Without a home, no pool outlives the command that asks for it.
+        return temporary ? new PoolFigures(0, 0, 0, 0, 0) : slices.pool();
     }
 
     WarmPool warm() {

@@ -11,7 +11,10 @@ import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -164,7 +167,18 @@ final class CheckIT {
         Runi runi = workspace();
         List<Path> before = files(runi);
 
-        Runi.Result result = runi.run("check", "--json").exits(0);
+        Process check = runi.start("check", "--json");
+        Set<Long> slices = new HashSet<>();
+        Waits.await()
+                .pollInterval(Duration.ofMillis(100))
+                .until(() -> {
+                    slices.addAll(Slices.of(check));
+                    return !check.isAlive();
+                });
+        Runi.Result result = runi.result(check).exits(0);
+
+        // The second run of 'Load' needs a new slice only for its mask, which has another key.
+        assertThat(slices).hasSizeBetween(4, 6);
 
         assertThat(results(result, "passed"))
                 .contains(

@@ -55,6 +55,11 @@ public final class SliceLauncher {
         ScratchDirectory.sweep(kernel.home());
     }
 
+    /** Returns whether the slices belong to a home that ends with the current command. */
+    boolean inTemporaryHome() {
+        return kernel.temporary();
+    }
+
     /**
      * A plugin's jar, as installed.
      *

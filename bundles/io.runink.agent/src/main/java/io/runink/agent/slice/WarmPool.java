@@ -226,6 +226,9 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
                     processes.terminate(spares.forget(it.herd().name()));
                 }
             }
+            // A check replaces its substitute keys between runs, which changes only the reuse key
+            // of the slices that have them. The command's end terminates those.
+            case BarnRecord.SecretPut _ when starter.inTemporaryHome() -> {}
             case BarnRecord.SecretPut it -> processes.terminate(retired(it.herd()));
             case BarnRecord.SecretRemoved it -> processes.terminate(retired(it.herd()));
             case BarnRecord.PolicyPut _, BarnRecord.Compacted _ ->

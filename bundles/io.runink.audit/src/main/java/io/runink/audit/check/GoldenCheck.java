@@ -139,7 +139,8 @@ record GoldenCheck(
 
     /** Registers a herd, and returns the isolation level of its tests. */
     private IsolationLevel register(String name, List<Problem> warnings) {
-        Herd herd = definitions.herd(name).orElse(Herd.named(name).within(QUOTA));
+        // The default has the policy of a herd that an environment creates.
+        Herd herd = definitions.herd(name).orElse(Herd.named(name).within(QUOTA).reusingSlices());
         IsolationLevel level = Objects.requireNonNullElse(isolation, herd.isolation());
         IsolationLevel strongest = context.need(Launcher.class).strongest();
         // User code never runs inside the kernel unless that was asked for.

@@ -8,7 +8,9 @@ import io.runink.api.run.RunRequest;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +35,13 @@ public record GoldenRun(
                         .outputs(golden.outputs(scratch))
                         .isolation(isolation)
                         .parameters(parameters)
-                        .build()
-                        .inNewSlices();
+                        .build();
+        // A result must not depend on earlier runs. A temporary home has only the tests of this
+        // command, and these share only slices that have run no code but Runink's.
+        run =
+                context.kernel().temporary()
+                        ? run.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, "")))
+                        : run.inNewSlices();
         return new InternalRuns(context, InternalPurpose.TEST)
                 .run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
     }
