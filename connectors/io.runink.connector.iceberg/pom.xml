@@ -67,6 +67,14 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Shares servers between test JVMs. -->
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The connectors that this one uses, and the object store of the S3 tests. -->
     <dependency>
       <groupId>io.runink</groupId>

@@ -63,6 +63,14 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Shares servers between test JVMs. -->
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Drivers, which users install themselves, and a real server for the tests. -->
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>

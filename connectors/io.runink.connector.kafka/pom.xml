@@ -64,6 +64,14 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Shares servers between test JVMs. -->
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- A real server for the tests. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

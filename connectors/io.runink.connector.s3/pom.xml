@@ -46,6 +46,14 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Shares servers between test JVMs. -->
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The file formats that the tests read and write. -->
     <dependency>
       <groupId>io.runink</groupId>

@@ -181,6 +181,14 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Shares servers between test JVMs. -->
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Hosts the Iceberg catalog. -->
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>

@@ -84,16 +84,21 @@ public final class CatalogServer {
         return "iceberg://127.0.0.1:" + server.getConnector().getLocalPort() + "/" + name;
     }
 
+    /** The catalogs of all test JVMs have the same warehouse. */
+    private String newName() {
+        return "t" + ProcessHandle.current().pid() + "_" + count.incrementAndGet();
+    }
+
     /** Creates an empty table and returns its unqualified name. */
     public String create(Schema schema, PartitionSpec partitions, Map<String, String> properties) {
-        String name = "t" + count.incrementAndGet();
+        String name = newName();
         tables.createTable(TableIdentifier.of(SALES, name), schema, partitions, properties);
         return name;
     }
 
     /** Creates an empty table whose files are in another place than the warehouse. */
     public String createAt(String location, Schema schema) {
-        String name = "t" + count.incrementAndGet();
+        String name = newName();
         tables.buildTable(TableIdentifier.of(SALES, name), schema).withLocation(location).create();
         return name;
     }

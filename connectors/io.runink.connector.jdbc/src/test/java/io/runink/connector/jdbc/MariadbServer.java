@@ -1,8 +1,10 @@
 package io.runink.connector.jdbc;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
+import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,15 +19,15 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A MariaDB or MySQL server on loopback, shared by a JVM's tests. Each test creates its own tables.
+ * A MariaDB or MySQL server on loopback, shared by all test JVMs. Each test creates its own tables.
  */
 public final class MariadbServer {
 
@@ -51,82 +53,48 @@ public final class MariadbServer {
             """
                     .formatted(USER, PASSWORD, USER, DATABASE);
 
-    private static @Nullable Path installation;
-    private static @Nullable MariadbServer logging;
+    private static final Duration START_MAX = Duration.ofMinutes(3);
 
-    private final Path folder;
+    private static final String LOG = "server.log";
+
+    private final FixtureDirectory directory;
     private final int port;
-    private final Process process;
 
-    private MariadbServer(Path folder, int port, Process process) {
-        this.folder = folder;
-        this.port = port;
-        this.process = process;
+    private MariadbServer(FixtureDirectory directory) {
+        this.directory = directory;
+        this.port = Integer.parseInt(directory.get("port"));
     }
 
-    /** Started on first use. */
-    private static final class Shared {
-        static final MariadbServer SERVER = launch();
-
-        private static MariadbServer launch() {
-            try {
-                MariadbServer server = start(Files.createTempDirectory("mariadb"));
-                Runtime.getRuntime().addShutdownHook(new Thread(server::delete));
-                return server;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    private static MariadbServer shared(String name, SharedFixtures.Starter starter) {
+        return new MariadbServer(SharedFixtures.ofModule().get(name, starter));
     }
 
     public static MariadbServer shared() {
-        return Shared.SERVER;
-    }
-
-    /** Started on first use. */
-    private static final class Mysql {
-        static final MariadbServer SERVER = launch();
-
-        private static MariadbServer launch() {
-            try {
-                Path folder = Files.createTempDirectory("mysql");
-                MysqlProcess.initialize(folder);
-                int port = freePort();
-                MariadbServer server =
-                        new MariadbServer(folder, port, MysqlProcess.start(folder, port, ACCOUNT));
-                Runtime.getRuntime().addShutdownHook(new Thread(server::delete));
-                server.await();
-                return server;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        return shared("mariadb", MariadbServer::start);
     }
 
     /** Returns the shared server of the product that a scheme names. MySQL's starts without TLS. */
     public static MariadbServer of(String scheme) {
-        return scheme.equals("mysql") ? Mysql.SERVER : shared();
+        return scheme.equals("mysql") ? shared("mysql", MariadbServer::startMysql) : shared();
     }
 
     /** Returns a shared server that is configured for change capture. */
-    public static synchronized MariadbServer logging(String scheme) throws IOException {
-        if (scheme.equals("mysql")) {
-            return of(scheme);
-        }
-        if (logging == null) {
-            logging =
-                    separate(
-                            "--log-bin=binlog",
-                            "--binlog-format=ROW",
-                            "--binlog-row-metadata=FULL",
-                            "--max-allowed-packet=64M");
-            Runtime.getRuntime().addShutdownHook(new Thread(logging::delete));
-        }
-        return logging;
+    public static MariadbServer logging(String scheme) {
+        return scheme.equals("mysql")
+                ? of(scheme)
+                : shared(
+                        "mariadb-binlog",
+                        it ->
+                                start(
+                                        it,
+                                        "--log-bin=binlog",
+                                        "--binlog-format=ROW",
+                                        "--binlog-row-metadata=FULL",
+                                        "--max-allowed-packet=64M"));
     }
 
     /** Lets a running MySQL server offer TLS, with the certificate of {@link #ca}. */
-    public void offerTls() throws IOException, SQLException {
+    public void offerTls() throws SQLException {
         execute(
                 "SET GLOBAL ssl_cert = '" + installation().resolve("server.crt") + "'",
                 "SET GLOBAL ssl_key = '" + installation().resolve("server.key") + "'",
@@ -135,7 +103,9 @@ public final class MariadbServer {
 
     /** Starts an additional server. The caller must {@link #delete} it. */
     static MariadbServer separate(String... options) throws IOException {
-        return start(Files.createTempDirectory("mariadb"), options);
+        FixtureDirectory directory = FixtureDirectory.create("mariadb-separate");
+        start(directory, options);
+        return new MariadbServer(directory);
     }
 
     int port() {
@@ -143,27 +113,31 @@ public final class MariadbServer {
     }
 
     /** Unpacks the server once for all instances, because its program has 300 MB. */
-    private static synchronized Path installation() throws IOException {
-        if (installation == null) {
-            Path folder = Files.createTempDirectory("mariadb");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteTree(folder)));
-            for (String file : FILES) {
-                Path to = folder.resolve(file);
-                Files.createDirectories(to.getParent());
-                try (InputStream packed =
-                        MariadbServer.class.getResourceAsStream(BINARIES + file)) {
-                    Files.copy(Objects.requireNonNull(packed, file), to);
-                }
-            }
-            Path program = folder.resolve(FILES.getFirst());
-            Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-            ServerCertificate.write(folder);
-            installation = folder;
-        }
-        return installation;
+    private static Path installation() {
+        return SharedFixtures.ofModule().get("mariadb-program", it -> unpack(it.path())).path();
     }
 
-    private static MariadbServer start(Path folder, String... options) throws IOException {
+    private static void unpack(Path folder) throws IOException {
+        for (String file : FILES) {
+            Path to = folder.resolve(file);
+            Files.createDirectories(to.getParent());
+            try (InputStream packed = MariadbServer.class.getResourceAsStream(BINARIES + file)) {
+                Files.copy(Objects.requireNonNull(packed, file), to);
+            }
+        }
+        Path program = folder.resolve(FILES.getFirst());
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+        ServerCertificate.write(folder);
+    }
+
+    private static void startMysql(FixtureDirectory directory) throws IOException {
+        MysqlProcess.initialize(directory.path());
+        int port = freePort();
+        launch(directory, MysqlProcess.server(directory.path(), port, ACCOUNT), port);
+    }
+
+    private static void start(FixtureDirectory directory, String... options) throws IOException {
+        Path folder = directory.path();
         Files.createDirectory(folder.resolve("data"));
         bootstrap(folder);
         int port = freePort();
@@ -175,14 +149,11 @@ public final class MariadbServer {
                         "--skip-name-resolve",
                         "--ssl-cert=" + installation().resolve("server.crt"),
                         "--ssl-key=" + installation().resolve("server.key"));
-        Process process =
-                run(folder, Stream.concat(network, Stream.of(options)).toArray(String[]::new));
-        MariadbServer server = new MariadbServer(folder, port, process);
-        server.await();
-        return server;
+        String[] all = Stream.concat(network, Stream.of(options)).toArray(String[]::new);
+        launch(directory, command(folder, all), port);
     }
 
-    private static Process run(Path folder, String... options) throws IOException {
+    private static ProcessBuilder command(Path folder, String... options) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -204,12 +175,12 @@ public final class MariadbServer {
                                 "--character-set-server=utf8mb4",
                                 "--skip-log-bin"));
         command.addAll(List.of(options));
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new ProcessBuilder(command).redirectErrorStream(true);
     }
 
     /** Creates the system tables as the installer does, with one statement per line. */
     private static void bootstrap(Path folder) throws IOException {
-        Process process = run(folder, "--bootstrap");
+        Process process = command(folder, "--bootstrap").start();
         try (OutputStream statements = process.getOutputStream()) {
             statements.write("CREATE DATABASE mysql;\nUSE mysql;\n".getBytes(UTF_8));
             Files.copy(installation().resolve(FILES.get(2)), statements);
@@ -229,36 +200,25 @@ public final class MariadbServer {
         }
     }
 
-    /** Waits until the server reports that it is listening, then drains its output. */
-    private void await() throws IOException {
-        BufferedReader said = process.inputReader();
-        List<String> lines = new ArrayList<>();
-        String line = said.readLine();
-        while (line != null && !line.contains("ready for connections")) {
-            lines.add(line);
-            line = said.readLine();
+    /** Starts a server, and waits until it reports that it is listening. */
+    private static void launch(FixtureDirectory directory, ProcessBuilder server, int port)
+            throws IOException {
+        directory.put("port", port);
+        Process process = directory.start(server, LOG);
+        Path log = directory.path().resolve(LOG);
+        long deadline = System.nanoTime() + START_MAX.toNanos();
+        while (!Files.readString(log, ISO_8859_1).contains("ready for connections")) {
+            if (!process.isAlive() || System.nanoTime() - deadline > 0) {
+                throw new IOException(Files.readString(log, ISO_8859_1));
+            }
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
-        if (line == null) {
-            throw new IOException(String.join("\n", lines));
-        }
-        // Reading a pipe blocks the carrier of a virtual thread, and a JVM may have only two.
-        Thread.ofPlatform().daemon().start(() -> said.lines().forEach(_ -> {}));
     }
 
     void delete() {
         try {
-            process.destroyForcibly().waitFor();
-            deleteTree(folder);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void deleteTree(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            directory.processes().forEach(ProcessHandle::destroyForcibly);
+            FixtureDirectory.delete(List.of(directory));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

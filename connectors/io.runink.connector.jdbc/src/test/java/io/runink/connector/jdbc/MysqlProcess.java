@@ -15,16 +15,16 @@ final class MysqlProcess {
 
     /** Creates a data directory. */
     static void initialize(Path folder) throws IOException {
-        Process initialize = run(program(), folder, "--initialize-insecure");
+        Process initialize = command(program(), folder, "--initialize-insecure").start();
         String output = new String(initialize.getInputStream().readAllBytes(), UTF_8);
         if (initialize.onExit().join().exitValue() != 0) {
             throw new IOException(output);
         }
     }
 
-    /** Starts a server on loopback that first runs the statements. */
-    static Process start(Path folder, int port, String statements) throws IOException {
-        return run(
+    /** Returns the command of a server on loopback that first runs the statements. */
+    static ProcessBuilder server(Path folder, int port, String statements) throws IOException {
+        return command(
                 program(),
                 folder,
                 "--port=" + port,
@@ -38,7 +38,7 @@ final class MysqlProcess {
                 "--init-file=" + Files.writeString(folder.resolve("init.sql"), statements));
     }
 
-    private static Process run(Path program, Path folder, String... options) throws IOException {
+    private static ProcessBuilder command(Path program, Path folder, String... options) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -57,7 +57,7 @@ final class MysqlProcess {
                                 "--auto-generate-certs=OFF",
                                 "--sync-binlog=0"));
         command.addAll(List.of(options));
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new ProcessBuilder(command).redirectErrorStream(true);
     }
 
     static Path program() throws IOException {

@@ -1,5 +1,7 @@
 package io.runink.connector.kafka;
 
+import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,10 +13,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +40,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** A Kafka server on loopback, shared by a JVM's tests. Each test creates its own topics. */
+/** A Kafka server on loopback, shared by all test JVMs. Each test creates its own topics. */
 public final class KafkaServer {
 
     /** A user with all permissions. */
@@ -50,30 +53,48 @@ public final class KafkaServer {
 
     private static final int SECONDS_MAX = 180;
 
+    private static final int LISTENERS = 5;
+
+    private final FixtureDirectory directory;
     private final Path folder;
-    private final int[] ports = new int[5];
-    private volatile Process process;
+    private final int[] ports;
     private final Admin admin;
     private final KafkaProducer<byte[], byte[]> producer;
 
-    private KafkaServer() throws IOException {
-        folder = Files.createTempDirectory("kafka");
-        for (int i = 0; i < ports.length; i++) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                ports[i] = socket.getLocalPort();
-            }
-        }
-        ServerCertificate.write(folder);
-        Files.writeString(folder.resolve("server.properties"), properties());
-        process = start(folder);
+    private KafkaServer(FixtureDirectory directory) {
+        this.directory = directory;
+        folder = directory.path();
+        ports = ports(directory);
         Map<String, Object> client = client();
         admin = Admin.create(client);
         producer =
                 new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    private static Process start(Path folder) throws IOException {
-        return new ProcessBuilder(
+    private static int[] ports(FixtureDirectory directory) {
+        return Arrays.stream(directory.get("ports").split(" "))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+    }
+
+    private static void create(FixtureDirectory directory) throws IOException {
+        StringJoiner ports = new StringJoiner(" ");
+        for (int i = 0; i < LISTENERS; i++) {
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                ports.add(Integer.toString(socket.getLocalPort()));
+            }
+        }
+        directory.put("ports", ports);
+        Path folder = directory.path();
+        ServerCertificate.write(folder);
+        Files.writeString(
+                folder.resolve("server.properties"), properties(ports(directory), folder));
+        start(directory);
+    }
+
+    private static void start(FixtureDirectory directory) throws IOException {
+        ProcessBuilder node =
+                new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "-Xmx320m",
                         "-XX:TieredStopAtLevel=1",
@@ -84,13 +105,11 @@ public final class KafkaServer {
                         "-cp",
                         System.getProperty("java.class.path"),
                         KafkaNode.class.getName(),
-                        folder.resolve("server.properties").toString(),
+                        directory.path().resolve("server.properties").toString(),
                         "--ignore-formatted",
                         "--add-scram",
-                        "SCRAM-SHA-512=[name=" + GUEST + ",password=sesame]")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("server.log").toFile())
-                .start();
+                        "SCRAM-SHA-512=[name=" + GUEST + ",password=sesame]");
+        directory.start(node, "server.log");
     }
 
     /** Started on first use. */
@@ -100,8 +119,9 @@ public final class KafkaServer {
 
         private static KafkaServer launch() {
             try {
-                KafkaServer server = new KafkaServer();
-                Runtime.getRuntime().addShutdownHook(new Thread(server::delete));
+                KafkaServer server =
+                        new KafkaServer(
+                                SharedFixtures.ofModule().get("kafka", KafkaServer::create));
                 server.await();
                 return server;
             } catch (IOException e) {
@@ -111,16 +131,16 @@ public final class KafkaServer {
     }
 
     /**
-     * Restarts the broker, which gives every partition a new leader epoch.
+     * Restarts the broker, which gives every partition a new leader epoch. Only the connector's own
+     * tests may do this, because they have one JVM.
      *
      * @param sizes by topic: the size to which the log of partition 0 is cut meanwhile, as if a
      *     replica that lagged behind had become the leader
      */
     void restart(Map<String, Long> sizes) throws IOException, InterruptedException {
+        ProcessHandle process = directory.processes().getFirst();
         process.destroy();
-        if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
-            throw new IOException("the server does not stop");
-        }
+        process.onExit().orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
         for (Map.Entry<String, Long> size : sizes.entrySet()) {
             try (FileChannel log = FileChannel.open(log(size.getKey()), StandardOpenOption.WRITE)) {
                 log.truncate(size.getValue());
@@ -128,7 +148,7 @@ public final class KafkaServer {
         }
         // Makes the broker rebuild its indexes from the logs.
         Files.deleteIfExists(folder.resolve("data/.kafka_cleanshutdown"));
-        process = start(folder);
+        start(directory);
         await();
     }
 
@@ -146,7 +166,7 @@ public final class KafkaServer {
      * server's calls to itself. It must not time itself out on a busy machine. Topic deletion is
      * disabled, as in many production clusters.
      */
-    private String properties() {
+    private static String properties(int[] ports, Path folder) {
         return """
         process.roles=broker,controller
         node.id=1
@@ -218,7 +238,7 @@ public final class KafkaServer {
 
     private void await() throws IOException {
         for (int i = 0; i < SECONDS_MAX; i++) {
-            if (!process.isAlive()) {
+            if (directory.processes().isEmpty()) {
                 throw new IOException(Files.readString(folder.resolve("server.log")));
             }
             try {
@@ -232,21 +252,6 @@ public final class KafkaServer {
             }
         }
         throw new IOException("the server takes too long");
-    }
-
-    private void delete() {
-        try {
-            process.destroyForcibly().waitFor();
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Returns the plaintext port. */

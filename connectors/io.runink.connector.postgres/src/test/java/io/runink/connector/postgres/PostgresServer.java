@@ -22,7 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tukaani.xz.XZInputStream;
 
-/** A PostgreSQL server on loopback, shared by a JVM's tests. Each test creates its own tables. */
+/**
+ * A PostgreSQL server on loopback, shared by a JVM's tests. Each test creates its own tables.
+ *
+ * <p>Unlike the other databases, it is not shared between JVMs. An incremental read stops at the
+ * oldest open transaction of the whole server, so concurrent tests would delay each other's rows.
+ */
 public final class PostgresServer {
 
     public static final String USER = "postgres";

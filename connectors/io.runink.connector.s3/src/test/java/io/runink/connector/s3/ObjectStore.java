@@ -1,5 +1,7 @@
 package io.runink.connector.s3;
 
+import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -13,14 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * MinIO on loopback. Its buckets accept unsigned requests, and those that are signed with {@link
@@ -39,42 +39,30 @@ public final class ObjectStore {
 
     private final Path folder;
     private final int port;
-    private final Process server;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private int tlsPort;
 
-    private ObjectStore(Path folder, int port, Process server) {
-        this.folder = folder;
-        this.port = port;
-        this.server = server;
+    private ObjectStore(FixtureDirectory directory) {
+        this.folder = directory.path();
+        this.port = Integer.parseInt(directory.get("port"));
     }
 
     /** Started on first use. */
     private static final class Shared {
 
-        static final ObjectStore STORE = launch();
-
-        private static ObjectStore launch() {
-            try {
-                ObjectStore store = start();
-                Runtime.getRuntime().addShutdownHook(new Thread(store::stop));
-                store.await();
-                store.create(BUCKET);
-                return store;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        static final ObjectStore STORE =
+                new ObjectStore(SharedFixtures.ofModule().get("minio", ObjectStore::start));
     }
 
+    /** Returns the store that all test JVMs use concurrently. Each class has its own keys. */
     public static ObjectStore shared() {
         return Shared.STORE;
     }
 
-    private static ObjectStore start() throws IOException {
+    private static void start(FixtureDirectory directory) throws IOException {
         Path program = TestServers.program("minio");
-        Path folder = Files.createTempDirectory("objects");
+        Path folder = directory.path();
         int port;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();
@@ -96,11 +84,13 @@ public final class ObjectStore {
         environment.put("MINIO_API_ODIRECT", "off");
         // Otherwise it preallocates a gigabyte of buffers.
         environment.put("MINIO_CI_CD", "on");
-        minio.redirectErrorStream(true).redirectOutput(folder.resolve("server.log").toFile());
-        return new ObjectStore(folder, port, minio.start());
+        directory.put("port", port);
+        ObjectStore store = new ObjectStore(directory);
+        store.await(directory.start(minio, "server.log"));
+        store.create(BUCKET);
     }
 
-    private void await() throws IOException {
+    private void await(Process server) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
         while (server.isAlive() && System.nanoTime() < deadline) {
             try {
@@ -159,17 +149,6 @@ public final class ObjectStore {
         }
     }
 
-    private void stop() {
-        server.destroyForcibly().onExit().join();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     public int port() {
         return port;
     }
@@ -178,7 +157,9 @@ public final class ObjectStore {
     public synchronized int tlsPort() {
         if (tlsPort == 0) {
             try {
-                tlsPort = UntrustedEndpoint.start(folder.resolve("server.p12"));
+                tlsPort =
+                        UntrustedEndpoint.start(
+                                Files.createTempDirectory(folder, "tls").resolve("server.p12"));
             } catch (IOException | GeneralSecurityException e) {
                 throw new IllegalStateException(e);
             }
