@@ -69,7 +69,7 @@ final class StepArguments {
                 pipeline.explanations());
     }
 
-    /** Returns the replacement of the class that has the values. */
+    /** Returns the class that has the values, in the version that contracts are compiled for. */
     static byte[] classFile(List<String> values) {
         if (values.stream().anyMatch(it -> it.contains("\n"))) {
             throw new IllegalArgumentException("an argument contains a line feed");
@@ -79,11 +79,12 @@ final class StepArguments {
                 .build(
                         ClassDesc.of(CLASS),
                         type ->
-                                type.withMethodBody(
-                                        "get",
-                                        MethodTypeDesc.of(CD_String),
-                                        ClassFile.ACC_STATIC,
-                                        code -> returnText(code, text)));
+                                type.withVersion(ClassFile.JAVA_25_VERSION, 0)
+                                        .withMethodBody(
+                                                "get",
+                                                MethodTypeDesc.of(CD_String),
+                                                ClassFile.ACC_STATIC,
+                                                code -> returnText(code, text)));
     }
 
     private static void returnText(CodeBuilder code, String text) {
