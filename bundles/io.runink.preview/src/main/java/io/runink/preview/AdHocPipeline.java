@@ -11,6 +11,7 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.json.Json;
+import io.runink.preview.function.FunctionArguments;
 import io.runink.preview.scenario.ScenarioTags;
 import io.runink.service.preview.DatasetProfile;
 import io.runink.servicekit.context.DagStore;
@@ -213,7 +214,7 @@ final class AdHocPipeline {
         return run(
                 List.of(input),
                 "  @step(\"" + step + "\")\n",
-                java + StepArguments.SOURCE,
+                java + FunctionArguments.SOURCE,
                 arguments);
     }
 
@@ -262,7 +263,8 @@ final class AdHocPipeline {
                             .orThrow();
             if (arguments != null) {
                 compiled =
-                        StepArguments.bind(context.compiler(), compiled, arguments, scratch.path());
+                        FunctionArguments.bind(
+                                context.compiler(), compiled, arguments, scratch.path());
             }
             DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
             try {

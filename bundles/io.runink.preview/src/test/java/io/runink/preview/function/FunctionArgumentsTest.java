@@ -1,4 +1,4 @@
-package io.runink.preview;
+package io.runink.preview.function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Node;
 import io.runink.api.error.ExitStatus;
+import io.runink.preview.DefaultRowSearch;
 import io.runink.service.preview.RowSearch;
 import io.runink.servicekit.file.TextFile;
 import io.runink.servicekit.testing.Samples;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class StepArgumentsTest {
+final class FunctionArgumentsTest {
 
     private static final class Loader extends ClassLoader {
         Class<?> define(byte[] bytes) {
@@ -30,7 +31,8 @@ final class StepArgumentsTest {
     }
 
     private static Object text(List<String> values) throws ReflectiveOperationException {
-        Method get = new Loader().define(StepArguments.classFile(values)).getDeclaredMethod("get");
+        Method get =
+                new Loader().define(FunctionArguments.classFile(values)).getDeclaredMethod("get");
         get.setAccessible(true);
         return get.invoke(null);
     }
@@ -46,7 +48,7 @@ final class StepArgumentsTest {
     @Test
     void aValueCannotBecomeTwo() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> StepArguments.classFile(List.of("a\nb")));
+                .isThrownBy(() -> FunctionArguments.classFile(List.of("a\nb")));
     }
 
     /** The contract reader compiles equal sources once. */

@@ -1,4 +1,4 @@
-package io.runink.preview;
+package io.runink.preview.function;
 
 import static java.lang.constant.ConstantDescs.CD_String;
 
@@ -20,10 +20,10 @@ import java.util.List;
  * Passes values to a generated step function without making them part of its source. The source is
  * then the same for every search of a column, so the contract reader compiles it only once.
  */
-final class StepArguments {
+public final class FunctionArguments {
 
     /** Declares {@code Arguments.ALL}. It fails unless {@link #bind} has supplied the values. */
-    static final String SOURCE =
+    public static final String SOURCE =
             """
             class Arguments {
                 static final java.util.List<String> ALL =
@@ -42,7 +42,7 @@ final class StepArguments {
     /** A constant has at most 65,535 bytes, and a character needs up to three. */
     private static final int CONSTANT_LENGTH_MAX = 20_000;
 
-    private StepArguments() {}
+    private FunctionArguments() {}
 
     /**
      * Returns a copy of a pipeline whose function receives the values.
@@ -50,7 +50,7 @@ final class StepArguments {
      * @param values strings without line feeds
      * @param scratch a directory that the caller deletes
      */
-    static DagCompiler.Compiled bind(
+    public static DagCompiler.Compiled bind(
             DagCompiler compiler, DagCompiler.Compiled pipeline, List<String> values, Path scratch)
             throws IOException {
         Path file = Files.write(scratch.resolve("bound.jar"), pipeline.jar());
