@@ -31,6 +31,10 @@ public final class SharedFixtures {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
+    private static final String STARTING = "fixture-starting";
+
+    private static final String IN_USE = "fixture-in-use";
+
     /** Has the locks, and a link to the directory of each fixture that is running. */
     private final Path registry;
 
@@ -108,6 +112,15 @@ public final class SharedFixtures {
         }
     }
 
+    /** Stops a fixture that has a marker although its lock was free, because a JVM was killed. */
+    private static boolean stopIfAbandoned(Path link, String marker) throws IOException {
+        boolean abandoned = Files.exists(link.resolve(marker));
+        if (abandoned) {
+            stop(List.of(link));
+        }
+        return abandoned;
+    }
+
     /**
      * Returns a fixture that tests use concurrently, after starting it if necessary.
      *
@@ -116,11 +129,13 @@ public final class SharedFixtures {
     public synchronized FixtureDirectory get(String name, Starter starter) {
         Path link = registry.resolve(name);
         try (FileChannel _ = locked(name + ".start")) {
-            if (!Files.isSymbolicLink(link)) {
+            if (!Files.isSymbolicLink(link) || stopIfAbandoned(link, STARTING)) {
                 FixtureDirectory directory = FixtureDirectory.create(name);
+                Path marker = Files.createFile(directory.path().resolve(STARTING));
                 Files.createSymbolicLink(link, directory.path());
                 try {
                     starter.start(directory);
+                    Files.delete(marker);
                 } catch (Exception | AssertionError e) {
                     stop(List.of(link));
                     throw new IllegalStateException("fixture '" + name + "' did not start", e);
@@ -164,7 +179,9 @@ public final class SharedFixtures {
             if (channel.tryLock() == null) {
                 return null;
             }
+            stopIfAbandoned(registry.resolve(name), IN_USE);
             Lease lease = new Lease(name, channel, get(name, starter));
+            Files.createFile(lease.directory.path().resolve(IN_USE));
             leased.add(name);
             return lease;
         } finally {
@@ -221,7 +238,9 @@ public final class SharedFixtures {
             synchronized (SharedFixtures.this) {
                 leased.remove(name);
                 try (lock) {
-                    if (!restored) {
+                    if (restored) {
+                        Files.delete(directory.path().resolve(IN_USE));
+                    } else {
                         stop(List.of(registry.resolve(name)));
                     }
                 } catch (IOException e) {

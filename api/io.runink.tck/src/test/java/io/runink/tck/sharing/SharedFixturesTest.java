@@ -88,6 +88,22 @@ final class SharedFixturesTest {
     }
 
     @Test
+    void theLeaseOfAKilledJvmIsReplaced() throws Exception {
+        SharedFixtures fixtures = new SharedFixtures(registry);
+        Process other = otherJvm();
+        next(other);
+        FixtureDirectory abandoned = next(other);
+        other.destroyForcibly().waitFor();
+
+        SharedFixtures.Lease lease = fixtures.lease("leased", 1, SharedFixturesTest::sleep);
+
+        assertThat(abandoned.path()).doesNotExist();
+        assertThat(lease.directory().processes()).hasSize(1);
+        lease.end(() -> {});
+        fixtures.leave();
+    }
+
+    @Test
     void aFixtureThatIsNotRestoredFailsItsTestAndIsReplaced() {
         SharedFixtures fixtures = new SharedFixtures(registry);
         SharedFixtures.Lease lease = fixtures.lease("leased", 1, SharedFixturesTest::sleep);
