@@ -1,18 +1,13 @@
 package io.runink.cli.compliance;
 
+import io.runink.cli.command.PipedKey;
 import io.runink.cli.command.Session;
 import io.runink.service.compliance.ErasureService.PersonQuery;
-import io.runink.servicekit.file.AtomicFile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Identifies a person. */
 final class PersonOptions {
-
-    /** Longer than any key. */
-    private static final int KEY_BYTES_MAX = 64 * 1024;
 
     @Parameters(
             paramLabel = "KEY",
@@ -38,15 +33,7 @@ final class PersonOptions {
 
     /** Reads the key from standard input if it is {@code -}: other users can see arguments. */
     PersonQuery query(Session session, String herd) {
-        try {
-            String value =
-                    key.equals("-")
-                            ? new String(
-                                    session.in().readNBytes(KEY_BYTES_MAX), StandardCharsets.UTF_8)
-                            : key;
-            return new PersonQuery(value, column, herd, subjects);
-        } catch (IOException e) {
-            throw AtomicFile.unreadable("standard input", e);
-        }
+        String value = key.equals("-") ? PipedKey.read(session.in()) : key;
+        return new PersonQuery(value, column, herd, subjects);
     }
 }

@@ -1,14 +1,12 @@
 package io.runink.cli.run;
 
+import io.runink.cli.command.PipedKey;
 import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.cli.why.RowScreen;
 import io.runink.service.provenance.RowProvenance;
 import io.runink.service.provenance.RowProvenance.MissingRowQuery;
 import io.runink.service.provenance.RowProvenance.MissingRows;
-import io.runink.servicekit.file.AtomicFile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,9 +34,6 @@ import picocli.CommandLine.Parameters;
 public final class WhyNotCommand implements Callable<Integer> {
 
     private static final String INPUT = "-";
-
-    /** Longer than any key. */
-    private static final int KEY_BYTES_MAX = 64 * 1024;
 
     @Mixin StandardOptions standard = new StandardOptions();
 
@@ -74,18 +69,13 @@ public final class WhyNotCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MissingRowQuery query =
-                new MissingRowQuery(run, scenario, output, key.equals(INPUT) ? typed() : key);
+                new MissingRowQuery(
+                        run,
+                        scenario,
+                        output,
+                        key.equals(INPUT) ? PipedKey.read(session.in()) : key);
         MissingRows missing =
                 session.need(RowProvenance.class).findMissing(session.caller(), query);
         return session.answer(missing, () -> new RowScreen(session.console()).print(missing));
-    }
-
-    private String typed() {
-        try {
-            byte[] text = session.in().readNBytes(KEY_BYTES_MAX);
-            return new String(text, StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            throw AtomicFile.unreadable("standard input", e);
-        }
     }
 }
