@@ -17,7 +17,7 @@ final class AccessIT {
 
     private static final String POLICY =
             """
-            herd = "farm"
+            herd = "orchard"
 
             [[permit]]
             who = ["alice@example.com"]
@@ -31,14 +31,14 @@ final class AccessIT {
 
     @TempDir Path temporary;
 
+    private LeasedServer server;
     private Runi runi = new Runi(Path.of("unset"));
 
     @BeforeEach
     void serveTwoHerds() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
-        runi.run("server", "start").exits(0);
-        for (String herd : List.of("farm", "dairy")) {
+        server = LeasedServer.governed();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
+        for (String herd : List.of("orchard", "creamery")) {
             Files.writeString(runi.folder().resolve(herd + ".herd"), "id = \"" + herd + "\"\n");
             runi.run("herd", "apply", herd + ".herd").exits(0);
         }
@@ -46,21 +46,21 @@ final class AccessIT {
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     @Test
     void aUserSeesAndDoesWhatAPolicyPermitsAndTheLogProvesIt() throws Exception {
         String alice = "alice@example.com";
-        Files.writeString(runi.folder().resolve("farm.policy"), POLICY);
+        Files.writeString(runi.folder().resolve("orchard.policy"), POLICY);
         assertThat(runi.run("herd", "list", "--json", "--as", alice).exits(0).json().at("/herds"))
                 .isEmpty();
-        runi.run("policy", "test", "farm.policy").exits(0);
-        runi.run("policy", "apply", "farm.policy").exits(0);
+        runi.run("policy", "test", "orchard.policy").exits(0);
+        runi.run("policy", "apply", "orchard.policy").exits(0);
         assertThat(runi.run("herd", "list", "--as", alice).exits(0).out())
-                .contains("farm")
-                .doesNotContain("dairy");
-        Runi.Result refused = runi.run("herd", "apply", "farm.herd", "--json", "--as", alice);
+                .contains("orchard")
+                .doesNotContain("creamery");
+        Runi.Result refused = runi.run("herd", "apply", "orchard.herd", "--json", "--as", alice);
         assertThat(refused.exits(4).codes()).containsExactly("RNK-BARN-016");
 
         String key =
@@ -70,7 +70,11 @@ final class AccessIT {
                         .path("key")
                         .asText();
         Path entries = runi.folder().resolve("export/entries.jsonl");
-        assertThat(Files.readString(entries)).contains("\"permitted\":false").doesNotContain(alice);
+        assertThat(entries).content().doesNotContain(alice);
+        // The log also has the denials of earlier classes.
+        assertThat(Files.readAllLines(entries))
+                .anySatisfy(it ->
+                        assertThat(it).contains("\"permitted\":false", "orchard", "herd.write"));
         assertThat(verified(key)).isZero();
         Files.writeString(
                 entries,
@@ -129,19 +133,19 @@ final class AccessIT {
                 [[permit]]
                 who = ["bob"]
                 what = ["secret.write"]
-                when = "herd == 'farm' && on == 'hook'"
+                when = "herd == 'orchard' && on == 'hook'"
                 """);
         runi.run("policy", "apply", "all.policy").exits(0);
         for (String secret : List.of("hook", "database")) {
-            runi.given("open").run("secrets", "put", secret, "--herd", "farm").exits(0);
+            runi.given("open").run("secrets", "put", secret, "--herd", "orchard").exits(0);
         }
         String receiver = "receivers put team openlineage url=http://127.0.0.1:1 token=";
         for (String command : List.of(receiver, "barn store s3://127.0.0.1:1/lake --secret=")) {
-            for (String secret : List.of("farm/database", "farm/absent", "dairy/hook")) {
+            for (String secret : List.of("orchard/database", "orchard/absent", "creamery/hook")) {
                 assertThat(runi.run((command + secret + " --as bob").split(" ", -1)).exits(4).err())
                         .contains("may not 'secret.write'");
             }
         }
-        runi.run((receiver + "farm/hook --as bob").split(" ", -1)).exits(0);
+        runi.run((receiver + "orchard/hook --as bob").split(" ", -1)).exits(0);
     }
 }

@@ -39,6 +39,7 @@ final class ApiIT {
 
     private static final String SALES =
             """
+            @herd("api")
             @contract("Sale.java")
             Feature: sales
             Scenario: sales
@@ -50,15 +51,15 @@ final class ApiIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client = HttpClient.newHttpClient();
+    private LeasedServer server;
     private Runi runi;
     private URI api = URI.create("unset:/");
     private String cookie = "";
 
     @BeforeAll
-    void start(@TempDir Path temporary) throws Exception {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
-        Trade.workspace(runi);
+    void start() throws Exception {
+        server = LeasedServer.acquire();
+        runi = Trade.workspace(server.workspace(), "api");
         Trade.compile(runi).exits(0);
         Trade.synth(runi, "--rows", "100").exits(0);
         runi.run("run", "--dag", Trade.DAG, "--isolation", FiveCommandsTest.level()).exits(0);
@@ -132,8 +133,8 @@ final class ApiIT {
 
     @AfterAll
     void stop() {
-        runi.run("server", "stop").exits(0);
         client.close();
+        server.close();
     }
 
     /** The example of a language in docs/reference/api.md. */
@@ -192,7 +193,7 @@ final class ApiIT {
                         out.toString()));
         Files.writeString(out.resolve("package.json"), "{\"type\": \"module\"}");
         String dag =
-                ask(200, "runs", null)
+                ask(200, "runs?herd=api", null)
                         .at("/runs")
                         .valueStream()
                         .toList()
@@ -205,12 +206,11 @@ final class ApiIT {
     }
 
     @Test
-    void aStartSaysWhyItOffersNoConsole() throws IOException {
+    void aStartSaysWhyItOffersNoConsole(@TempDir Path folder) throws IOException {
         assertThat(runi.run("server", "start", "--http", "127.0.0.1:1").exits(2).err())
                 .contains("RNK-KERNEL-017", "runi server restart --http=127.0.0.1:1");
-        String url = runi.run("server", "status", "--json").exits(0).json().get("http").asText();
-        String taken = url.replace("http://", "").replace("/", "");
-        Runi other = new Runi(Files.createDirectory(runi.folder().resolveSibling("other")));
+        String taken = URI.create(server.url()).getAuthority();
+        Runi other = new Runi(Files.createDirectory(folder.resolve("other")));
         try {
             assertThat(other.run("server", "start", "--http", taken).exits(5).err())
                     .contains("RNK-KERNEL-018", "RNK-WEB-001");
@@ -223,7 +223,7 @@ final class ApiIT {
     void rejectedRowsAreCountedTriedSentAgainAndDiscarded() throws Exception {
         String run = sales();
         String queue = "quarantine/{" + run + "}";
-        JsonNode groups = ask(200, "quarantine/groups?by=rule&pipeline=sales", null);
+        JsonNode groups = ask(200, "quarantine/groups?by=rule&herd=api&pipeline=sales", null);
         assertThat(groups.path("groups").findValuesAsText("name"))
                 .contains("price.greater-than", "price.type");
         JsonNode second = ask(200, queue + "?rows=2", null).path("rows");

@@ -34,6 +34,7 @@ final class BackfillIT {
     /** Reads several days and keeps only its own. */
     private static final String DAY =
             """
+            @herd("backfills")
             @contract("contracts/Sales.java")
             Feature: Sales
             Scenario: Keep a day
@@ -45,6 +46,7 @@ final class BackfillIT {
 
     private static final String ALL =
             """
+            @herd("backfills")
             @contract("contracts/Sales.java")
             Feature: Sales
             Scenario: Keep all
@@ -55,13 +57,14 @@ final class BackfillIT {
 
     @TempDir Path temporary;
 
+    private LeasedServer server;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        Trade.workspace(runi);
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
+        TestHerd.named("backfills", runi).apply();
         runi.write("contracts/Sales.java", CONTRACT);
         runi.write("features/day.dsl", DAY);
         runi.write("features/all.dsl", ALL);
@@ -73,7 +76,7 @@ final class BackfillIT {
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     private void sales(LocalDate day) throws IOException {
@@ -97,7 +100,8 @@ final class BackfillIT {
 
         JsonNode tried = backfill("--dry-run");
         assertThat(tried.path("runs")).as("%s", tried).hasSize(DAYS);
-        assertThat(runi.run("backfill", "list", "--json").json().path("backfills")).isEmpty();
+        assertThat(runi.run("backfill", "list", "--json").exits(0).json().findValuesAsText("herd"))
+                .doesNotContain("backfills");
         String id = backfill().path("id").asText();
         runi.run("backfill", "stop", id).exits(0);
         assertThat(runi.run("why", id).exits(0).out()).contains("it is stopped");
@@ -107,7 +111,13 @@ final class BackfillIT {
         assertThat(ended.path("done").asInt()).as("%s", ended).isEqualTo(DAYS);
         assertThat(backfill().path("left").asInt()).as("nothing twice").isZero();
         assertThat(
-                        runi.run("runs", "list", "--trigger", "backfill", "--json")
+                        runi.run(
+                                        "runs",
+                                        "list",
+                                        "--herd=backfills",
+                                        "--trigger",
+                                        "backfill",
+                                        "--json")
                                 .json()
                                 .findValuesAsText("user"))
                 .containsOnly("the owner");

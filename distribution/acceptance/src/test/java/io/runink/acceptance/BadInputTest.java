@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Bad input exits with status 3, reports a code, location and remedy, and changes nothing. */
 final class BadInputTest {
 
+    private static final String HERD = "bad-input";
+
     @TempDir Path temporary;
 
     private static Path example;
@@ -29,7 +31,7 @@ final class BadInputTest {
     @BeforeAll
     static void createExample(@TempDir Path root) throws IOException {
         example = Files.createDirectory(root.resolve("example"));
-        Trade.workspace(SharedServer.in(example));
+        Trade.workspace(SharedServer.in(example), HERD);
     }
 
     @BeforeEach
@@ -129,10 +131,15 @@ final class BadInputTest {
     void aMissingSourceIsRefusedBeforeTheRunOpens() throws IOException {
         Trade.compile(runi).exits(0);
         Files.deleteIfExists(runi.folder().resolve(Trade.GOLDEN));
-        JsonNode before = runi.run("runs", "list", "--json").exits(0).json();
+
         Runi.Result result = runi.run("run", "--dag", Trade.DAG, "--json").exits(3);
         assertThat(result.codes()).contains("RNK-CONTROL-003");
-        assertThat(runi.run("runs", "list", "--json").exits(0).json()).isEqualTo(before);
+        assertThat(
+                        runi.run("runs", "list", "--herd", HERD, "--json")
+                                .exits(0)
+                                .json()
+                                .required("runs"))
+                .isEmpty();
     }
 
     private void edit(String file, String text, String replacement) throws IOException {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends unique personal values through a masking pipeline, then searches every file and response
@@ -73,6 +72,7 @@ final class CanaryIT {
 
     private static final String SCENARIOS =
             """
+            @herd("clinic")
             @contract("contracts/People.java")
             Feature: People
 
@@ -97,6 +97,7 @@ final class CanaryIT {
               @sink("json://out/strict.json")
             """;
 
+    private LeasedServer server;
     private Runi runi;
     private String hidden = "";
     private String failed = "";
@@ -105,17 +106,16 @@ final class CanaryIT {
     private List<String> openings = List.of();
 
     @BeforeAll
-    void runPipelinesThatCompleteAndFail(@TempDir Path temporary) throws IOException {
-        runi =
-                new Runi(Files.createDirectory(temporary.resolve("workspace")))
-                        .with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
+    void runPipelinesThatCompleteAndFail() throws IOException {
+        server = LeasedServer.acquire();
+        runi = server.workspace();
         runi.write("contracts/People.java", CONTRACTS);
         runi.write("features/people.dsl", SCENARIOS);
         runi.write("data/people.csv", people());
-        runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
-        DedicatedServer.keepMoreSlices(runi);
         runi.run("herd", "init", "clinic", "--empty").exits(0);
-        runi.given("a key for people and their names").run("secrets", "put", "people").exits(0);
+        runi.given("a key for people and their names")
+                .run("secrets", "put", "people", "--herd", "clinic")
+                .exits(0);
         hidden = run("Hide", 0);
         failed = run("Write", 5);
         refused = run("Refuse", 5);
@@ -181,7 +181,7 @@ final class CanaryIT {
 
     @AfterAll
     void stop() {
-        runi.run("server", "stop").exits(0);
+        server.close();
     }
 
     /** Includes violations in personal and other columns, and malformed rows. */

@@ -46,6 +46,13 @@ final class ClientIT {
             assertThat(runi.result(waits).exits(5).codes()).containsExactly("RNK-KERNEL-010");
             assertThat(runi.said(waits)).containsPattern("run '[-0-9a-f]+' may still complete");
         }
+        theSocketOfAKilledServerKeepsNobodyFromWorking(runi);
+    }
+
+    private static void theSocketOfAKilledServerKeepsNobodyFromWorking(Runi runi) {
+        assertThat(runi.home().resolve("run/kernel.sock")).exists();
+        assertThat(runi.run("herd", "list").exits(0).out()).contains("lake");
+        assertThat(runi.run("herd", "show", "nobody", "--json").exit()).isNotZero();
     }
 
     /** Compiles a pipeline whose step never finishes. */

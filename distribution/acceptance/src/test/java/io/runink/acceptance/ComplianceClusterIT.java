@@ -6,10 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,45 +16,28 @@ import org.junit.jupiter.api.io.TempDir;
 final class ComplianceClusterIT {
 
     @TempDir Path root;
-    private final List<Runi> nodes = new ArrayList<>();
+    private LeasedCluster cluster;
 
-    private Runi node(String name, String... command) throws IOException {
-        Runi node = new Runi(Files.createDirectory(root.toRealPath().resolve(name)));
-        // All nodes need the same master key.
-        nodes.add(node.with("XDG_CONFIG_HOME", root.resolve("config").toString()));
-        String[] own = {"--name", name, "--listen", "127.0.0.1:" + Ports.free()};
-        node.run(Trade.concat(own, command)).exits(0);
-        return node;
-    }
-
-    private static void awaitReady(Runi node) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        while (!node.run("nodes", "list", "--json")
-                .json()
-                .path("members")
-                .findValuesAsText("status")
-                .equals(List.of("ready", "ready"))) {
-            assertThat(System.nanoTime() - end).as("both nodes are ready in time").isNegative();
-            Thread.sleep(500);
-        }
+    @BeforeEach
+    void lease() throws IOException {
+        cluster = LeasedCluster.acquire();
     }
 
     @AfterEach
-    void stop() {
-        nodes.reversed().forEach(it -> it.run("server", "stop"));
+    void restore() {
+        cluster.close();
     }
 
     private static JsonNode ask(Runi node, int exit, String... words) {
-        String[] asked = Trade.concat(new String[] {"--json"}, words);
+        String[] asked = Trade.concat(new String[] {"--json", "--herd=desk"}, words);
         return node.run(Trade.concat(asked, "compliance")).exits(exit).json();
     }
 
     @Test
     void anErasureCoversEveryNodeOrNamesIt() throws Exception {
-        Runi first = node("n1", "server", "init");
-        String invitation = first.home().resolve("barn/invitation.json").toString();
-        Runi second = node("n2", "server", "join", invitation, "--role", "worker");
-        awaitReady(second);
+        List<Runi> nodes = cluster.in(root.toRealPath());
+        Runi first = nodes.get(0);
+        Runi second = nodes.get(1);
         first.write("a.herd", "id = \"desk\"\n[policy]\nisolation = \"none\"\n");
         first.write(
                 "Ticket.java",
@@ -77,6 +59,10 @@ final class ComplianceClusterIT {
                 """);
         first.write("in.csv", "customer,phone,hours\nC10001,1,-1\nC10001,1,1\nC2,2,1\nC3,3,-1\n");
         first.run("herd", "apply", "a.herd").exits(0);
+        first.write(
+                "a.policy",
+                "herd = \"desk\"\n[[permit]]\nwho = [\"bob\"]\nwhat = [\"operator\"]\n");
+        first.run("policy", "apply", "a.policy").exits(0);
         String run =
                 first.run("run", "--scenario", "a.dsl", "--json")
                         .exits(0)
@@ -89,10 +75,15 @@ final class ComplianceClusterIT {
         Path copy = second.home().resolve("quarantine").resolve(run + ".jsonl");
         assertThat(copy).content().contains("C10001");
 
-        // The searches of the erasure now run on the other node.
+        // The searches of the erasure now run on a worker.
         first.run("nodes", "drain", "n1").exits(0);
         String id = ask(first, 0, "erase", "C10001", "--request").path("request").asText();
-        assertThat(ask(second, 1, "approve", id).path("left")).hasSize(1);
+        assertThat(
+                        second.run("compliance", "approve", id, "--json", "--as", "bob")
+                                .exits(1)
+                                .json()
+                                .path("left"))
+                .hasSize(1);
         assertThat(ask(first, 0, "erasures").findValuesAsText("state")).containsExactly("done");
         assertThat(first.home().resolve("quarantine").resolve(run + ".jsonl"))
                 .hasSameTextualContentAs(copy);
@@ -111,6 +102,12 @@ final class ComplianceClusterIT {
         assertThat(certificate.path("unsearched").fieldNames())
                 .toIterable()
                 .containsExactly("node n2");
+
+        // A report without faults also fails if it is incomplete.
+        Files.delete(first.folder().resolve("out.json"));
+        JsonNode masking = ask(first, 1, "masking");
+        assertThat(masking.required("faults")).isEmpty();
+        assertThat(masking.required("unsearched").toString()).contains("another node may have it");
     }
 
     /** A cluster lists a run's files for replication, and again for the commit. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,9 +27,14 @@ final class ComplianceIT {
 
     @TempDir Path root;
     private Runi runi = new Runi(Path.of("unset"));
+    private String herd = "visits";
 
     private JsonNode ask(int exit, String... words) {
         String[] asked = Trade.concat(new String[] {"--json"}, words);
+        if (!Set.of("access", "approve", "attest", "changes", "verify").contains(words[0])) {
+            // The reports would include the runs of other tests.
+            asked = Trade.concat(new String[] {"--herd", herd}, asked);
+        }
         return runi.run(Trade.concat(asked, "compliance")).exits(exit).json();
     }
 
@@ -66,20 +70,16 @@ final class ComplianceIT {
         return numbers;
     }
 
-    @AfterEach
-    void stop() {
-        // Later classes need the shared server.
-        if (runi.home().startsWith(root)) {
-            runi.run("server", "stop");
+    @Test
+    void everyReportMatchesTheFiles() throws Exception {
+        try (LeasedServer server = LeasedServer.governed()) {
+            runi = server.in(Files.createDirectory(root.resolve("shop")));
+            herd = "shop";
+            checkReports();
         }
     }
 
-    @Test
-    void everyReportMatchesTheFiles() throws Exception {
-        // On the shared server, the reports would include the runs of other tests.
-        runi = new Runi(Files.createDirectory(root.resolve("shop")));
-        runi.run("server", "start").exits(0);
-        DedicatedServer.keepMoreSlices(runi);
+    private void checkReports() throws Exception {
         runi.run("herd", "init", "shop", "--example", "medallion").exits(0);
         String scenario = "features/shop.dsl";
         runi.run("compile", "--scenario", scenario, "--name", "Bronze", "--out", "b.jar").exits(0);
@@ -152,9 +152,18 @@ final class ComplianceIT {
         assertThat(of(ask(0, "retention").path("datasets"), "data/orders.csv").path("state"))
                 .hasToString("\"kept\"");
 
-        JsonNode change = ask(0, "changes", "order").path("changes").path(0);
-        JsonNode recorded = runi.run("contract", "show", "order@1.0.0", "--json").exits(0).json();
-        assertThat(change.path("hash")).isEqualTo(recorded.path("hash"));
+        JsonNode recorded =
+                runi.run("contract", "show", "order@1.0.0", "--herd", herd, "--json")
+                        .exits(0)
+                        .json();
+        // Other herds may have a contract with this ID.
+        JsonNode change =
+                ask(0, "changes", "order")
+                        .path("changes")
+                        .valueStream()
+                        .filter(it -> it.path("hash").equals(recorded.required("hash")))
+                        .findFirst()
+                        .orElseThrow();
         assertThat(change.path("recordedBy").path(0).asText()).isEqualTo("owner");
         assertThat(change.path("twoPersons").asBoolean()).isFalse();
 
@@ -254,7 +263,8 @@ final class ComplianceIT {
         assertThat(certificate.toString()).doesNotContain(PERSON).doesNotContain("\"C1\"");
         JsonNode again = ask(1, "approve", id, "--as", "bob@example.com");
         assertThat(again.path("deleted")).isEqualTo(certificate.path("deleted"));
-        assertThat(runi.run("secrets", "list", "--json").exits(0).out()).doesNotContain("erasure");
+        assertThat(runi.run("secrets", "list", "--herd", herd, "--json").exits(0).out())
+                .doesNotContain("erasure");
         return certificate;
     }
 
@@ -288,7 +298,7 @@ final class ComplianceIT {
             runi.run("run", "--scenario", "visits.dsl", "--partition", "2026-12-0" + day).exits(0);
         }
 
-        JsonNode found = ask(0, "find", "GX", "--herd", "visits");
+        JsonNode found = ask(0, "find", "GX");
         assertThat(found.path("unsearched")).isEmpty();
         assertThat(found.path("searched").asText())
                 .startsWith("Searched the inputs and remaining outputs of 2 runs of 1 pipeline");
@@ -299,7 +309,7 @@ final class ComplianceIT {
 
         // Without its source, the rows cannot be traced, so the output itself is searched.
         Files.delete(file("in/2026-12-01.csv"));
-        JsonNode later = ask(0, "find", "GX", "--herd", "visits");
+        JsonNode later = ask(0, "find", "GX");
         assertThat(later.path("unsearched")).isEmpty();
         assertThat(later.path("places")).hasSize(5);
         assertThat(numbers(of(later.path("places"), "out/2026-12-01.csv").path("lines")))

@@ -29,19 +29,21 @@ final class ConnectionTrialsIT {
     private static final MariadbServer MARIADB = MariadbServer.shared();
     private static final ObjectStore STORE = ObjectStore.shared();
 
+    private static LeasedServer server;
     private static Runi runi;
 
     @BeforeAll
     static void start() throws Exception {
         POSTGRES.execute("CREATE DATABASE trials");
-        runi = new Runi(folder);
-        runi.run("server", "start").exits(0);
+        server = LeasedServer.governed();
+        runi = server.in(folder);
         runi.run("plugin", "install", JdbcIT.driver()).exits(0);
-        TestHerd herd = TestHerd.named("dev", runi).inProcesses().apply();
+        TestHerd herd = TestHerd.named("trials", runi).inProcesses().apply();
         runi.write("postgres.pem", POSTGRES.ca());
         runi.write(
                 "environments/dev.toml",
                 """
+                herd = "trials"
                 [connections.warehouse]
                 address = "postgres://localhost:%1$d/trials"
                 user = "postgres"
@@ -86,8 +88,12 @@ final class ConnectionTrialsIT {
 
     @AfterAll
     static void stop() throws SQLException {
-        runi.run("server", "stop");
-        POSTGRES.execute("DROP DATABASE trials WITH (FORCE)", "DROP USER IF EXISTS trial_guest");
+        try {
+            server.close();
+        } finally {
+            POSTGRES.execute(
+                    "DROP DATABASE trials WITH (FORCE)", "DROP USER IF EXISTS trial_guest");
+        }
     }
 
     private static Runi.Result test(String arguments) {
@@ -192,7 +198,8 @@ final class ConnectionTrialsIT {
     @Test
     void aUserMustBeAllowedToWriteAndStartPipelines() throws IOException {
         runi.write(
-                "dev.policy", HerdFixture.policy("dev", List.of("viewer", "operator", "engineer")));
+                "dev.policy",
+                HerdFixture.policy("trials", List.of("viewer", "operator", "engineer")));
         runi.run("policy", "apply", "dev.policy").exits(0);
 
         test("lake --clean --as client:viewer").exits(4);
@@ -208,8 +215,7 @@ final class ConnectionTrialsIT {
         while (relations("killed").isEmpty() && !test.isDone()) {
             Thread.sleep(20);
         }
-        long server = runi.run("server", "status", "--json").json().required("pid").asLong();
-        ProcessHandle.of(server)
+        ProcessHandle.of(server.pid())
                 .orElseThrow()
                 .descendants()
                 .forEach(ProcessHandle::destroyForcibly);
@@ -221,10 +227,10 @@ final class ConnectionTrialsIT {
 
     @Test
     void aLocationOfAnotherEnvironmentIsRefused() throws IOException {
-        TestHerd.named("prod", runi).apply();
+        TestHerd.named("trials-prod", runi).apply();
         runi.write(
                 "environments/prod.toml",
-                "[connections.lake]\naddress = \"s3://lake/trials/prod\"\nendpoint = \"127.0.0.1:%d\"\n"
+                "herd = \"trials-prod\"\n[connections.lake]\naddress = \"s3://lake/trials/prod\"\nendpoint = \"127.0.0.1:%d\"\n"
                         .formatted(STORE.port()));
         runi.run("connections", "--env", "prod").exits(0);
 

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +39,7 @@ final class ContractVersionsIT {
 
     private static final String POLICY =
             """
-            herd = "shop"
+            herd = "payments"
             [[permit]]
             who = ["alice", "bob"]
             what = ["engineer"]
@@ -49,23 +48,6 @@ final class ContractVersionsIT {
     @TempDir Path root;
 
     private Runi runi = new Runi(Path.of("."));
-
-    @AfterEach
-    void stop() {
-        // Later classes need the shared server.
-        if (runi.home().startsWith(root)) {
-            runi.run("server", "stop");
-        }
-    }
-
-    private void workspace() throws IOException {
-        runi = new Runi(Files.createDirectories(root.resolve("shop")));
-        DedicatedServer.start(runi);
-        runi.run("herd", "init", "shop", "--empty").exits(0);
-        // DatabaseReplicationIT covers drift in processes.
-        TestHerd.inThreads(runi, "herd/shop.herd");
-        compile("shop");
-    }
 
     private void compile(String herd) throws IOException {
         runi.write("Payment.java", PAYMENT);
@@ -82,10 +64,22 @@ final class ContractVersionsIT {
 
     @Test
     void aChangeIsShownAndAWeakerMaskNeedsASecondPerson() throws IOException {
-        workspace();
+        try (LeasedServer server = LeasedServer.governed()) {
+            runi = server.in(Files.createDirectories(root.resolve("shop")));
+            // DatabaseReplicationIT covers drift in processes.
+            TestHerd.named("payments", runi).inThreads().strict().apply();
+            compile("payments");
+            aChangeIsShown();
+            aWeakerMaskNeedsASecondPerson();
+        }
+    }
+
+    private void aChangeIsShown() throws IOException {
         runi.write("New.java", PAYMENT.replace("1.0.0", "1.0.1").replace(", \"CHF\"", ""));
         JsonNode diff =
-                runi.run("contract", "diff", "payment", "New.java", "--json").exits(1).json();
+                runi.run("contract", "diff", "payment", "New.java", "--herd=payments", "--json")
+                        .exits(1)
+                        .json();
         assertThat(diff.path("direction").asText()).isEqualTo("forward");
         assertThat(diff.path("next").asText()).isEqualTo("2.0.0");
         JsonNode example = diff.at("/changes/0/examples/0");
@@ -99,7 +93,9 @@ final class ContractVersionsIT {
                 .json()
                 .path("proofs")
                 .forEach(it -> assertThat(it.path("rules").isArray()).isTrue());
+    }
 
+    private void aWeakerMaskNeedsASecondPerson() throws IOException {
         runi.write("shop.policy", POLICY);
         runi.run("policy", "apply", "shop.policy").exits(0);
         runi.write(

@@ -30,6 +30,7 @@ final class DatabaseReplicationIT {
 
     private final PostgresServer server = PostgresServer.shared();
     private final CatalogServer catalog = CatalogServer.shared();
+    private LeasedServer node;
     private Runi runi;
     private ManualPage shell;
 
@@ -38,7 +39,8 @@ final class DatabaseReplicationIT {
         server.execute(
                 "CREATE USER replicator SUPERUSER PASSWORD 'replicator'",
                 "CREATE DATABASE replica");
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        node = LeasedServer.acquire();
+        runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
         Map<String, String> environment = new HashMap<>(runi.environment());
         environment.putAll(
                 Map.of(
@@ -68,7 +70,7 @@ final class DatabaseReplicationIT {
         runi.write(
                 "environments/dev.toml",
                 """
-                herd = "dev"
+                herd = "replication"
                 [connections.shop]
                 address = "postgres://localhost:%1$d/replicated"
                 user = "replicator"
@@ -90,20 +92,23 @@ final class DatabaseReplicationIT {
                                 catalog.address("").replaceFirst("/$", ""),
                                 "127.0.0.1:" + ObjectStore.shared().port()));
         runi.write(
-                "herd/dev.herd",
-                "id = \"dev\"\n[policy]\nreuse-slices = true\nisolation = \"%s\"\n"
+                "herd/replication.herd",
+                "id = \"replication\"\n[policy]\nreuse-slices = true\nisolation = \"%s\"\n"
                         .formatted(FiveCommandsTest.level()));
-        DedicatedServer.start(runi);
+
         runi.given("replicator").run("secrets", "put", "database").exits(0);
     }
 
     @AfterEach
     void stop() throws SQLException {
-        runi.run("server", "stop");
-        server.execute(
-                "DROP DATABASE IF EXISTS replicated WITH (FORCE)",
-                "DROP DATABASE IF EXISTS replica WITH (FORCE)",
-                "DROP USER IF EXISTS replicator");
+        try {
+            node.close();
+        } finally {
+            server.execute(
+                    "DROP DATABASE IF EXISTS replicated WITH (FORCE)",
+                    "DROP DATABASE IF EXISTS replica WITH (FORCE)",
+                    "DROP USER IF EXISTS replicator");
+        }
     }
 
     private void nextDay() throws Exception {

@@ -1,10 +1,8 @@
 package io.runink.acceptance;
 
-import java.nio.file.Path;
-
 /**
- * A server with its own home for one test class. Unlike with {@link SharedServer}, tests may
- * install plugins, apply policies and change settings.
+ * A server with its own home, for a test that kills or restarts it, or that needs a special
+ * environment. Each start counts against {@code .ci/server-budget.txt}.
  */
 final class DedicatedServer implements AutoCloseable {
 
@@ -16,24 +14,24 @@ final class DedicatedServer implements AutoCloseable {
         start(runi);
     }
 
-    /** Starts a server. The engine processes that it starts inherit the test JVM options. */
-    static void start(Runi runi) {
-        String options = runi.environment().getOrDefault("JDK_JAVA_OPTIONS", "");
-        runi.with("JDK_JAVA_OPTIONS", options + " " + Runi.JAVA_OPTIONS)
-                .run("server", "start")
-                .exits(0);
+    /**
+     * Starts a server, and returns its process ID. The engine processes that it starts inherit the
+     * test JVM options.
+     */
+    static long start(Runi runi, String... options) {
+        String java = runi.environment().getOrDefault("JDK_JAVA_OPTIONS", "");
+        Runi.Result started =
+                runi.with("JDK_JAVA_OPTIONS", java + " " + Runi.JAVA_OPTIONS)
+                        .run(Trade.concat(options, "server", "start", "--json"))
+                        .exits(0);
         runi.without("JDK_JAVA_OPTIONS");
         keepMoreSlices(runi);
+        return started.json().required("pid").asLong();
     }
 
     /** Lets a server keep about 40 idle slices instead of 10, for tests with many pipelines. */
     static void keepMoreSlices(Runi runi) {
         runi.run("config", "set", "agent", "idle-slices-mib", "4096").exits(0);
-    }
-
-    /** Returns a {@code runi} in the test's directory that uses this server. */
-    Runi in(Path folder) {
-        return new Runi(folder).with("RUNINK_HOME", runi.home().toString());
     }
 
     @Override

@@ -27,19 +27,19 @@ final class DeployedLayersIT {
     private static final int TRIALS_MAX = 4;
 
     @TempDir Path root;
+    private LeasedServer server;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(root.resolve("shop")));
-        runi.run("herd", "init", "shop", "--example", "medallion").exits(0);
-        // The page starts the server last; until then, one kernel serves all commands.
-        runi.warm();
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(root.resolve("shop")));
+        runi.run("herd", "init", "layers", "--example", "medallion").exits(0);
     }
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     @Test
@@ -76,7 +76,7 @@ final class DeployedLayersIT {
 
         assertThat(Files.readAllLines(gold))
                 .contains("DE,2026-03-02T00:00:00Z,2026-03-03T00:00:00Z,1019.40,2");
-        runi.endedRuns();
+        runi.endedRuns("--herd=layers");
         return taken.minus(spentInRuns(trial));
     }
 

@@ -47,10 +47,14 @@ final class DeploymentIT {
     }
 
     @Test
-    void eachMomentHasOneRunThoughTheServerIsKilled() throws Exception {
-        runi.run("server", "start").exits(0);
-        // The first command of a server is slow.
-        runi.run("deployments", "list").exits(0);
+    void callsAndScheduledTimesStartOneRunEach() throws Exception {
+        aCallIsKeptUntilAServerStartsItsOneRun();
+        Files.delete(runi.folder().resolve("out/validated_trades.json"));
+        runi.run("deployments", "remove", "trades").exits(0);
+        eachMomentHasOneRunThoughTheServerIsKilled();
+    }
+
+    private void eachMomentHasOneRunThoughTheServerIsKilled() throws Exception {
         // A machine that is too busy to deploy within five seconds waits a minute longer.
         long second = (Instant.now().getEpochSecond() + 5) % 60;
         runi.run(
@@ -73,15 +77,14 @@ final class DeploymentIT {
         runi.run("server", "start").exits(0);
         // The next minute may have come meanwhile.
         assertThat(
-                        runs().findValuesAsText("started").stream()
+                        runs("--trigger=schedule").findValuesAsText("started").stream()
                                 .map(it -> (Instant.parse(it).getEpochSecond() - second) / 60))
                 .isNotEmpty()
                 .doesNotHaveDuplicates();
         assertThat(runi.folder().resolve("out/validated_trades.json")).isNotEmptyFile();
     }
 
-    @Test
-    void aCallIsKeptUntilAServerStartsItsOneRun() throws Exception {
+    private void aCallIsKeptUntilAServerStartsItsOneRun() throws Exception {
         // A warm kernel is not a server, so it starts no run.
         runi.warm();
         runi.run("deploy", "--dag", Trade.DAG, "--name", "trades", "--on-hook", "loaded").exits(0);
@@ -109,8 +112,11 @@ final class DeploymentIT {
         throw new AssertionError("no name is due at second " + second);
     }
 
-    private JsonNode runs() {
-        return runi.run("runs", "list", "--json").exits(0).json().path("runs");
+    private JsonNode runs(String... options) {
+        return runi.run(Trade.concat(options, "runs", "list", "--json"))
+                .exits(0)
+                .json()
+                .path("runs");
     }
 
     /** Returns the outcome of the first run, which starts within a minute. */

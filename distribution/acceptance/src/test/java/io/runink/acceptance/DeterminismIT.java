@@ -18,10 +18,11 @@ final class DeterminismIT {
         Runi here = Trade.workspace(SharedServer.in(folder));
         Path other = Files.createDirectory(temporary.resolve("other folder"));
         Runi there = new Runi(other).with("TZ", "Pacific/Chatham").with("LC_ALL", "C");
-        try (DedicatedServer _ = new DedicatedServer(there)) {
-            Trade.compile(Trade.workspace(there)).exits(0);
-            Trade.synth(there, "--rows", "500", "--seed", "7").exits(0);
-        }
+        // Only the files of the workspace come from the server.
+        Trade.workspace(SharedServer.in(other));
+        Trade.compile(there).exits(0);
+        Trade.synth(there, "--rows", "500", "--seed", "7").exits(0);
+
         Trade.compile(here).exits(0);
         assertThat(other.resolve(Trade.DAG)).hasSameBinaryContentAs(folder.resolve(Trade.DAG));
         Trade.synth(here, "--rows", "500", "--seed", "7").exits(0);

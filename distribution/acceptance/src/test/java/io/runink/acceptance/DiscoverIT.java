@@ -79,7 +79,7 @@ final class DiscoverIT {
                                 "--scenario",
                                 "features/people.dsl",
                                 "--herd",
-                                "my-data-herd",
+                                TradeTables.HERD,
                                 "--json")
                         .exits(0)
                         .json();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Authors pipelines over HTTP, in a home that starts without a herd. */
+/** Authors pipelines over HTTP, in a herd that is created in the same way. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DraftsIT {
 
@@ -37,36 +37,36 @@ final class DraftsIT {
     private URI api = URI.create("unset:/");
     private JsonNode inferred = JSON.nullNode();
     private TokenIssuer issuer;
+    private LeasedServer server;
+    private Path others;
 
     @BeforeAll
     void inferADraft(@TempDir Path temporary) throws Exception {
         issuer = new TokenIssuer();
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        others = temporary;
+        server = LeasedServer.governed();
+        runi = server.workspace();
         runi.write("access/sign-in.toml", issuer.settings());
         runi.write(
                 "all.policy",
                 HerdFixture.policy("*", List.of("administrator", "engineer", "viewer")));
-        run("server start --http 127.0.0.1:0");
+
         run("policy apply all.policy");
-        DedicatedServer.keepMoreSlices(runi);
-        api =
-                URI.create(run("server status --json").json().path("http").asText())
-                        .resolve("api/v1/");
+        api = URI.create(server.url()).resolve("api/v1/");
         send("administrator", "herds", "{\"name\":\"main\"}", 200);
         inferred = post("infer?herd=main&name=orders&extension=csv", SAMPLE, 200).path("draft");
     }
 
     @AfterAll
     void stop() {
-        runi.run("server", "stop");
+        server.close();
         issuer.close();
         client.close();
     }
 
     /** Creates another workspace that uses the same server. */
     private Runi workspace(String name) throws IOException {
-        return new Runi(Files.createDirectory(runi.folder().resolveSibling(name)))
-                .with("RUNINK_HOME", runi.folder().resolve(".runink").toString());
+        return server.in(Files.createDirectory(others.resolve(name)));
     }
 
     private Runi.Result run(String command) {
@@ -129,7 +129,7 @@ final class DraftsIT {
         assertThat(preview.at("/outputs/0/rows")).hasToString("[{\"id\":\"1\"},{\"id\":\"2\"}]");
         assertThat(preview.at("/rejected/0/violations/0/rule").asText()).isEqualTo("id.type");
         assertThat(inferred + " " + preview).doesNotContain("example.org", "555010");
-        assertThat(run("pipelines list").out()).doesNotContain("orders");
+        assertThat(run("pipelines list --herd main").out()).doesNotContain("orders");
         assertThat(runi.folder().resolve("herds/main/out/orders")).doesNotExist();
         assertThat(runi.folder().resolve(".runink/run/copies")).isEmptyDirectory();
     }

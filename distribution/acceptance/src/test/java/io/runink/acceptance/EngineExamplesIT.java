@@ -30,12 +30,12 @@ final class EngineExamplesIT {
 
     @TempDir static Path temporary;
 
-    private static DedicatedServer server;
+    private static LeasedServer server;
     private static @Nullable SparkCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new DedicatedServer(new Runi(Files.createDirectory(temporary.resolve("server"))));
+        server = LeasedServer.acquire();
         cluster = LONG ? new SparkCluster(temporary.resolve("spark")) : null;
     }
 

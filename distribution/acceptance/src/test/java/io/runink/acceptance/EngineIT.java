@@ -28,14 +28,14 @@ final class EngineIT {
 
     @TempDir Path temporary;
 
-    private static DedicatedServer server;
+    private static LeasedServer server;
 
     private Runi runi;
 
     @BeforeAll
-    static void start(@TempDir Path root) throws IOException {
-        server = new DedicatedServer(new Runi(Files.createDirectory(root.resolve("server"))));
-        CheapSlices.startOnDemand(server.in(root));
+    static void start() {
+        server = LeasedServer.acquire();
+        CheapSlices.startOnDemand(server.workspace());
     }
 
     @AfterAll
@@ -81,7 +81,7 @@ final class EngineIT {
     private Map<String, Object> outcome(String scenario, String output, String... more)
             throws IOException {
         String[] command = {
-            "run", "--scenario", "orders.dsl", "--name", scenario, "--herd", "shop", "--json"
+            "run", "--scenario", "orders.dsl", "--name", scenario, "--herd", "engines", "--json"
         };
         JsonNode report =
                 runi.run(
@@ -158,7 +158,7 @@ final class EngineIT {
                                         "--name",
                                         "from-json",
                                         "--herd",
-                                        "shop",
+                                        "engines",
                                         "--on",
                                         "parts")
                                 .exits(0)
@@ -172,8 +172,8 @@ final class EngineIT {
     void aSparkClusterGivesTheSameAndCommitsOnceWhenAnExecutorDies() throws Exception {
         csv();
         Map<String, Object> here = outcome("from-csv", "out/orders.csv");
-        try (SparkCluster cluster =
-                new SparkCluster(temporary.resolve("spark"), SparkCluster.INTERPRETED)) {
+        try (LeasedSpark cluster =
+                new LeasedSpark(temporary.resolve("spark"), SparkCluster.INTERPRETED)) {
             runi.run(
                             "engine",
                             "add",
@@ -196,7 +196,7 @@ final class EngineIT {
     }
 
     /** Kills the first executor as soon as it starts writing. */
-    private boolean killOneOf(SparkCluster cluster) {
+    private boolean killOneOf(LeasedSpark cluster) {
         Path staging = temporary.resolve("staging");
         Waits.await()
                 .pollInterval(Duration.ofMillis(50))
@@ -232,7 +232,7 @@ final class EngineIT {
                         "--name",
                         scenario,
                         "--herd",
-                        "shop",
+                        "engines",
                         "--on",
                         "parts",
                         "--json")
@@ -247,7 +247,11 @@ final class EngineIT {
         csv();
         engine(3);
         String[] compile = {
-            "compile", "--scenario", "orders.dsl", "--name", "from-csv", "--out", "orders.jar"
+            "compile",
+            "--scenario=orders.dsl",
+            "--name=from-csv",
+            "--herd=engines",
+            "--out=orders.jar"
         };
         runi.run(compile).exits(0);
         String[] deploy = {
@@ -305,7 +309,7 @@ final class EngineIT {
             "--name",
             "from-csv",
             "--herd",
-            "shop",
+            "engines",
             "--on",
             "parts",
             "--json"

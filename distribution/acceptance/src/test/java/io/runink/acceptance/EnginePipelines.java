@@ -87,12 +87,12 @@ final class EnginePipelines {
 
     /** Applies the herd with the grants of these engines. */
     static void grant(Runi runi, String... engines) throws IOException {
-        TestHerd.named("shop", runi).grant("engines", engines).apply();
+        TestHerd.named("engines", runi).grant("engines", engines).apply();
     }
 
     /** Applies the herd with slices in threads; see {@link TestHerd#inThreads}. */
     static void inThreads(Runi runi) throws IOException {
-        TestHerd.named("shop", runi).grant("engines", "parts").inThreads().apply();
+        TestHerd.named("engines", runi).grant("engines", "parts").inThreads().apply();
     }
 
     /** Writes near and distant duplicate keys, multi-line notes and malformed rows. */

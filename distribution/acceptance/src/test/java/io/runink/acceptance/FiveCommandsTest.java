@@ -78,18 +78,18 @@ final class FiveCommandsTest {
 
     @Test
     void weakerLevelsRunTheSameAndAreOnlyTakenWhereTheHerdAcceptsThem() throws Exception {
-        Runi runi = Trade.workspace(SharedServer.in(folder));
+        Runi runi = Trade.workspace(SharedServer.in(folder), "weaker");
         Trade.compile(runi).exits(0);
         Trade.synth(runi, "--rows", "100", "--invalid", "10").exits(0);
         Runi.Result refused =
                 runi.run("run", "--dag", Trade.DAG, "--isolation", "process", "--json").exits(4);
         assertThat(refused.codes()).containsExactly("RNK-PLAN-003");
-        Path herd = folder.resolve("herd/my-data-herd.herd");
+        Path herd = folder.resolve("herd/weaker.herd");
         Files.writeString(
                 herd,
                 Files.readString(herd)
                         .replaceFirst("isolation = \"[a-z]+\"", "isolation = \"none\""));
-        runi.run("herd", "apply", "herd/my-data-herd.herd").exits(0);
+        runi.run("herd", "apply", "herd/weaker.herd").exits(0);
         for (String level : List.of("none", "process")) {
             JsonNode run =
                     runi.run("run", "--dag", Trade.DAG, "--isolation", level, "--json")

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -64,7 +63,8 @@ final class GangIT {
 
     @TempDir static Path temporary;
 
-    private static final List<Runi> nodes = new ArrayList<>();
+    private static LeasedCluster cluster;
+    private static List<Runi> nodes = List.of();
     private static Runi first;
 
     /** What each node offers. */
@@ -75,24 +75,9 @@ final class GangIT {
 
     @BeforeAll
     static void start() throws Exception {
-        for (int i = 1; i <= 3; i++) {
-            Runi node = new Runi(Files.createDirectory(temporary.resolve("n" + i)));
-            // All have the same master key.
-            node.with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
-            nodes.add(node);
-            String[] own = {"--name", "n" + i, "--listen", "127.0.0.1:" + Ports.free()};
-            String invitation = temporary.resolve("n1/.runink/barn/invitation.json").toString();
-            node.run(
-                            i == 1
-                                    ? Trade.concat(own, "server", "init")
-                                    : Trade.concat(
-                                            own, "server", "join", invitation, "--role", "worker"))
-                    .exits(0);
-        }
+        cluster = LeasedCluster.acquire();
+        nodes = cluster.in(temporary);
         first = nodes.getFirst();
-        awaitAllReady();
-        // Few slices here could be reused, and warming replacements costs more than it saves.
-        CheapSlices.startOnDemand(first);
         first.run("nodes", "restrict").exits(0);
         cores = members(_ -> true).getFirst().path("cpuMillis").asInt() / 1_000;
         large = "@requires(cpu=%d)".formatted(cores / 2 + 1);
@@ -113,7 +98,15 @@ final class GangIT {
         // Nodes discover a directory through its first run, which the fastest node coordinates.
         // Once all know it, they are chosen by name.
         first.run(chain("known", "open", "")).exits(0);
-        await("all see the folder", () -> members(it -> !it.path("folders").isEmpty()).size() == 3);
+        await(
+                "all see the folder",
+                () ->
+                        members(it ->
+                                        it.path("folders")
+                                                .toString()
+                                                .contains(first.folder().toString()))
+                                        .size()
+                                == 3);
         first.write("items.csv", rows.toString());
     }
 
@@ -138,7 +131,7 @@ final class GangIT {
 
     @AfterAll
     static void stop() {
-        nodes.reversed().forEach(it -> it.run("server", "stop"));
+        cluster.close();
     }
 
     private static List<JsonNode> members(Predicate<JsonNode> so) {
@@ -148,12 +141,6 @@ final class GangIT {
                 .valueStream()
                 .filter(so)
                 .toList();
-    }
-
-    private static void awaitAllReady() throws InterruptedException {
-        await(
-                "all nodes take runs",
-                () -> members(it -> it.path("status").asText().equals("ready")).size() == 3);
     }
 
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
@@ -312,8 +299,7 @@ final class GangIT {
             Files.createFile(temporary.resolve("gate"));
         }
         JsonNode report = first.result(command).exits(0).json();
-        guest.run("server", "start").exits(0);
-        awaitAllReady();
+        cluster.restart(guest);
         first.run("config", "unset", "cluster", "lease-seconds").exits(0);
 
         assertThat(told(report)).contains("slice 'step2' on 'n3'");

@@ -40,16 +40,14 @@ final class GeneratedPrivacyIT {
         try (ExternalSinks sinks = new ExternalSinks(folder("served"))) {
             for (int first = FIRST; first < end; first += HISTORIES_PER_HOME) {
                 Runi home = new Runi(folder("server" + first));
-                try (DedicatedServer server = new DedicatedServer(home)) {
+                try (DedicatedServer _ = new DedicatedServer(home)) {
                     home.run("plugin", "install", JdbcIT.driver()).exits(0);
                     home.run("plugin", "install", JdbcIT.driver("com.mysql.cj.jdbc.Driver"))
                             .exits(0);
                     for (int seed = first;
                             seed < Math.min(end, first + HISTORIES_PER_HOME);
                             seed++) {
-                        play(
-                                seed,
-                                new PrivacyHistory(seed, server.in(folder("seed" + seed)), sinks));
+                        play(seed, new PrivacyHistory(seed, home.at(folder("seed" + seed)), sinks));
                     }
                 }
             }

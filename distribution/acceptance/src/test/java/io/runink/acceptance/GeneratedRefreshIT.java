@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ final class GeneratedRefreshIT {
     private final PostgresServer database = PostgresServer.shared();
     private final List<Integer> amounts = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
+    private LeasedServer server;
     private Runi runi;
     private OperatedHerd herd;
     private int rate = 1;
@@ -69,27 +71,29 @@ final class GeneratedRefreshIT {
     }
 
     @BeforeEach
-    void prepare() {
-        runi = new Runi(folder);
-        herd = new OperatedHerd(runi, "dev");
+    void prepare() throws IOException {
+        server = LeasedServer.acquire();
+        runi = server.in(folder);
+        // WarehouseIT covers these connectors, and RefreshIT a refresh, in processes.
+        herd = new OperatedHerd(runi, TestHerd.unique(runi).inThreads().apply().name());
+    }
+
+    @AfterEach
+    void restore() {
+        server.close();
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void everyCurrentDatasetEqualsARebuild(int seed) throws Exception {
-
-        try (DedicatedServer _ = new DedicatedServer(runi)) {
-            // WarehouseIT covers these connectors, and RefreshIT a refresh, in processes.
-            TestHerd.named("dev", runi).inThreads().apply();
-            create(seed % 2 == 0);
-            repairEverything();
-            Random random = new Random(seed);
-            for (int i = 1; i <= EVENTS; i++) {
-                events.add(event(random));
-                check();
-                if (i % 10 == 0) {
-                    repairEverything();
-                }
+        create(seed % 2 == 0);
+        repairEverything();
+        Random random = new Random(seed);
+        for (int i = 1; i <= EVENTS; i++) {
+            events.add(event(random));
+            check();
+            if (i % 10 == 0) {
+                repairEverything();
             }
         }
     }
@@ -103,13 +107,14 @@ final class GeneratedRefreshIT {
         runi.write(
                 "environments/dev.toml",
                 """
+                herd = "%s"
                 [connections.db]
                 address = "postgres://localhost:%d/postgres"
                 user = "postgres"
                 secrets = ["db"]
                 tls = "off"
                 """
-                        .formatted(database.port()));
+                        .formatted(herd.name(), database.port()));
         runi.given(PostgresServer.PASSWORD).run("secrets", "put", "db").exits(0);
         runi.write(
                 "Contracts.java",

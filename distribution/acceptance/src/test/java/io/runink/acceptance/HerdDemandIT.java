@@ -83,9 +83,8 @@ final class HerdDemandIT {
     /** The compiler can only warn if it does not know the herd. */
     @Test
     void whatWasCompiledElsewhereIsNeitherRunNorDeployed() {
-        Runi elsewhere =
-                new Runi(runi.folder()).with("RUNINK_HOME", temporary.resolve("home").toString());
-        try (DedicatedServer _ = new DedicatedServer(elsewhere)) {
+        try (LeasedServer server = LeasedServer.acquire()) {
+            Runi elsewhere = server.in(runi.folder());
             for (String scenario : new String[] {"copy", "cards"}) {
                 elsewhere
                         .run(

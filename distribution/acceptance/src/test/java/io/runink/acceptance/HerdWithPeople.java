@@ -48,8 +48,6 @@ abstract class HerdWithPeople {
                 record Order(String id, String customer) {}
                 @Contract(id = "letter", version = "1.0.0")
                 record Letter(@Pii String address) {}
-                @Contract(id = "checked", version = "1.0.0")
-                record Checked(@Length(max = 1) String text) {}
                 @Contract(id = "kept", version = "1.0.0")
                 @Label(name = "subject-key", value = "id")
                 @Label(name = "legal-hold", value = "audit")
@@ -69,10 +67,6 @@ abstract class HerdWithPeople {
                 record Member(String id, Profile profile, @Pii java.util.Map<String, Long> seen,
                         java.util.Map<String, Profile> others) {}
 
-                @Step("Address")
-                static Letter address(Person it) { return new Letter(it.note()); }
-                @Step("Check")
-                static Checked check(Person it) { return new Checked(it.email()); }
                 @Step("Print")
                 static Card print(Kept it) { return new Card("-", it.email(), it.email()); }
                 @Step("Count")

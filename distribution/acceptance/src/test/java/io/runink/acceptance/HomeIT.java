@@ -64,16 +64,12 @@ final class HomeIT {
     /** This also holds when a server with a different umask does the work. */
     @Test
     void outputsFollowTheUmaskOfWhoeverAsks() throws IOException {
-        Runi runi = workspace();
-        runi.run("server", "start").exits(0);
-        try {
-            runi.run("herd", "apply", "pets.herd").exits(0);
-            runi.behind("sh", "-c", "umask 027; exec \"$@\"", "sh");
-            // The scenario names no herd, so the only one is used.
-            assertThat(run(runi).json().path("herd").asText()).isEqualTo("pets");
-        } finally {
-            runi.behind().run("server", "stop");
-        }
+        Runi runi = SharedServer.in(workspace().folder());
+        runi.run("herd", "apply", "pets.herd").exits(0);
+
+        runi.behind("sh", "-c", "umask 027; exec \"$@\"", "sh")
+                .run("run", "--scenario", "pets.dsl", "--herd", "pets")
+                .exits(0);
 
         assertThat(mode(runi, "out")).isEqualTo("rwxr-x---");
         assertThat(mode(runi, "out/pets.json")).isEqualTo("rw-r-----");
@@ -86,7 +82,8 @@ final class HomeIT {
         Runi runi = workspace();
         runi.run("herd", "apply", "pets.herd").exits(0);
         owned(runi.folder());
-        run(runi);
+        // The scenario names no herd, so the only one is used.
+        assertThat(run(runi).json().path("herd").asText()).isEqualTo("pets");
         runi.run("server", "start").exits(0);
         String[] somebody = {"setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups"};
         try {

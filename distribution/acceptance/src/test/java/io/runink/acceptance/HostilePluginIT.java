@@ -25,19 +25,20 @@ final class HostilePluginIT {
     @TempDir static Path temporary;
 
     /** One node must survive all of them. */
+    private static LeasedServer server;
+
     private static Runi runi;
 
     @BeforeAll
     static void start() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         Files.writeString(runi.folder().resolve("lines.txt"), "one\ntwo\n");
-        runi.run("server", "start").exits(0);
-        CheapSlices.startOnDemand(runi);
     }
 
     @AfterAll
     static void stop() {
-        runi.run("server", "stop").exits(0);
+        server.close();
     }
 
     @ParameterizedTest

@@ -26,9 +26,7 @@ abstract class ItemPipelines {
     static final String TARGET = "\"postgres://{db}/k.target\", mode=";
     static final String NEGATE = "amount = -amount";
 
-    @TempDir static Path home;
-    private static DedicatedServer server;
-    private static int herds;
+    private static LeasedServer server;
 
     /** For the hundreds of changes of a history, which cost less than their logins would. */
     private static Connection connection;
@@ -43,7 +41,7 @@ abstract class ItemPipelines {
     @BeforeAll
     static void start() throws SQLException {
         connection = PostgresServer.shared().connect();
-        server = new DedicatedServer(new Runi(home));
+        server = LeasedServer.acquire();
     }
 
     @AfterAll
@@ -55,10 +53,9 @@ abstract class ItemPipelines {
     @BeforeEach
     void prepare() throws Exception {
         runi = server.in(folder);
-        herd = new OperatedHerd(runi, "k" + ++herds);
 
         // The generated histories cover the same connectors and commands in processes.
-        TestHerd.named(herd.name(), runi).inThreads().apply();
+        herd = new OperatedHerd(runi, TestHerd.unique(runi).inThreads().apply().name());
         database.execute(
                 "DROP SCHEMA IF EXISTS k CASCADE",
                 "CREATE SCHEMA k",

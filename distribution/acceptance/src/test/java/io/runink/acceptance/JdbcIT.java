@@ -7,7 +7,6 @@ import io.runink.connector.jdbc.MariadbServer;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,18 +22,18 @@ final class JdbcIT {
     @TempDir Path temporary;
 
     private MariadbServer server;
+    private LeasedServer node;
+    private TestHerd herd;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws Exception {
         server = MariadbServer.logging("mariadb");
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        Trade.workspace(runi);
+        node = LeasedServer.acquire();
+        runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
         runi.write("ca.pem", server.ca());
-        Path password = runi.write("secrets/my-data-herd/database", MariadbServer.PASSWORD);
-        Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
-        TestHerd.named("my-data-herd", runi).grant("hosts", host(server)).apply();
+        herd = TestHerd.named("jdbc", runi).grant("hosts", host(server)).apply();
+        herd.secret("database", MariadbServer.PASSWORD);
         server.execute(
                 "CREATE OR REPLACE TABLE people (id int PRIMARY KEY, email varchar(80) NOT NULL,"
                         + " paid decimal(9,2), joined timestamp(6) NOT NULL)",
@@ -46,7 +45,7 @@ final class JdbcIT {
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        node.close();
     }
 
     static String driver() throws Exception {
@@ -66,21 +65,21 @@ final class JdbcIT {
     @Test
     void aDriverThatIsInstalledReadsAndWrites() throws Exception {
         String people = server.address("mariadb", "people");
-        assertThat(runi.run(Trade.concat(LOGIN, "discover", people)).exits(3).err())
+        assertThat(herd.run(Trade.concat(LOGIN, "discover", people)).exits(3).err())
                 .contains("RNK-JDBC-003", "runi plugin install mariadb-java-client");
         assertThat(runi.run("plugin", "install", driver()).exits(0).out())
                 .containsPattern("[.-]with-mariadb-java-client-");
 
-        assertThat(runi.run(Trade.concat(LOGIN, "discover", people)).exits(0).out())
+        assertThat(herd.run(Trade.concat(LOGIN, "discover", people)).exits(0).out())
                 .containsPattern("paid +decimal\\(9,2\\)");
-        runi.run(Trade.concat(LOGIN, "new", people)).exits(0);
+        herd.run(Trade.concat(LOGIN, "new", people)).exits(0);
         String login =
                 "user=\"%s\", secrets=[\"database\"], ca=\"ca.pem\"".formatted(MariadbServer.USER);
         runi.write(
                 "features/copies.dsl",
                 """
                 Feature: People
-                @herd("my-data-herd")
+                @herd("jdbc")
                 Scenario: People from table to table
                   @source("%s", contract="People", readers=2, since="joined", lag="0s", %s)
                   @sink("%s", contract="People", mode="upsert", reveal="email", %s)
@@ -102,7 +101,7 @@ final class JdbcIT {
             MariadbServer mysql = MariadbServer.logging("mysql");
             mysql.offerTls();
             runi.run("plugin", "install", driver("com.mysql.cj.jdbc.Driver")).exits(0);
-            TestHerd.named("my-data-herd", runi).grant("hosts", host(server), host(mysql)).apply();
+            herd.grant("hosts", host(server), host(mysql)).apply();
             server.execute("DROP TABLE mirror, versions");
             changesReachTheTargets("mysql", mysql, login);
         }
@@ -123,7 +122,7 @@ final class JdbcIT {
                 "features/copies.dsl",
                 """
                 Feature: People
-                @herd("my-data-herd")
+                @herd("jdbc")
                 Scenario: Changes of %1$s
                   @source("%2$s", contract="People", name="log", changes="latest", %4$s)
                   @sink("%3$s/mirror", name="mirror", mode="merge", %5$s, %4$s)

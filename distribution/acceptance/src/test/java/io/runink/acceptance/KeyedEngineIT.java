@@ -57,7 +57,7 @@ final class KeyedEngineIT {
     void prepare() throws IOException {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
         // SparkLakeIT covers a keyed step on an engine in processes.
-        herd = TestHerd.in(folder).inThreads().grant("engines", "parts").apply();
+        herd = TestHerd.in(folder).inThreads().grant("engines", "keyed").apply();
         runi = herd.runi();
         Files.writeString(folder.resolve("Order.java"), CONTRACT);
         Files.writeString(folder.resolve("orders.dsl"), SCENARIOS);
@@ -108,9 +108,9 @@ final class KeyedEngineIT {
         assertThat(here.toString()).contains("customer.references").contains("r22,");
 
         String staging = temporary.resolve("staging").toString();
-        runi.run("engine", "add", "parts", "local:2", "--staging", staging, "--parts", "5")
+        runi.run("engine", "add", "keyed", "local:2", "--staging", staging, "--parts", "5")
                 .exits(0);
-        assertThat(outcome("--on", "parts")).isEqualTo(here);
+        assertThat(outcome("--on", "keyed")).isEqualTo(here);
 
         String plan =
                 herd.run(
@@ -120,7 +120,7 @@ final class KeyedEngineIT {
                                 "--name",
                                 "regions",
                                 "--on",
-                                "parts")
+                                "keyed")
                         .exits(0)
                         .out();
         assertThat(plan)
@@ -132,11 +132,11 @@ final class KeyedEngineIT {
     @Test
     void aSparkClusterWritesTheSameFilesToo() throws Exception {
         Map<String, Object> here = outcome();
-        try (SparkCluster cluster = new SparkCluster(temporary.resolve("spark"))) {
+        try (LeasedSpark cluster = new LeasedSpark(temporary.resolve("spark"), "")) {
             runi.run(
                             "engine",
                             "add",
-                            "parts",
+                            "keyed",
                             cluster.uri(),
                             "--spark-home",
                             cluster.home().toString(),
@@ -145,7 +145,7 @@ final class KeyedEngineIT {
                             "--parts",
                             "3")
                     .exits(0);
-            assertThat(outcome("--on", "parts")).isEqualTo(here);
+            assertThat(outcome("--on", "keyed")).isEqualTo(here);
         }
     }
 }

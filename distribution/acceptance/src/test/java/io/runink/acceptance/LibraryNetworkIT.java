@@ -117,7 +117,7 @@ final class LibraryNetworkIT {
 
     @TempDir Path temporary;
 
-    private static DedicatedServer node;
+    private static LeasedServer node;
 
     private Runi runi;
     private HttpServer granted;
@@ -125,14 +125,8 @@ final class LibraryNetworkIT {
 
     @BeforeAll
     static void start(@TempDir Path root) throws IOException {
-        // Only this machine resolves these names.
-        Path hosts =
-                Files.writeString(
-                        root.resolve("hosts"),
-                        "127.0.0.1 localhost db.example.org other.example.org\n");
-        Runi runi = new Runi(Files.createDirectory(root.resolve("server")));
-        node = new DedicatedServer(runi.with("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts));
-        CheapSlices.startOnDemand(runi);
+        node = LeasedServer.acquire();
+        Runi runi = node.in(Files.createDirectory(root.resolve("installer")));
         Path connector = TestPluginCompiler.connector(root, "web", "1.0.0", MODULE, CONNECTOR);
         runi.run("plugin", "install", connector.toString()).exits(0);
     }
@@ -201,8 +195,8 @@ final class LibraryNetworkIT {
         String quoted = "[\"" + String.join("\", \"", hosts) + "\"]";
         runi.write("lines.txt", String.join("\n", lines));
         runi.write(
-                "outgoing.herd",
-                "id = \"outgoing\"\n[policy]\nisolation = \"LEVEL\"\n[grants]\nhosts = HOSTS\n"
+                "libraries.herd",
+                "id = \"libraries\"\n[policy]\nisolation = \"LEVEL\"\n[grants]\nhosts = HOSTS\n"
                         .replace("LEVEL", level)
                         .replace("HOSTS", quoted));
         runi.write(
@@ -210,14 +204,14 @@ final class LibraryNetworkIT {
                 """
                 Feature: Web
                 @contract("Lines.java")
-                @herd("outgoing")
+                @herd("libraries")
                 @timeout(60s)
                 Scenario: Greet hosts
                   @source("web://lines.txt", contract="Line", hosts=HOSTS)
                   @sink("json://out/said.json")
                 """
                         .replace("HOSTS", quoted));
-        runi.run("herd", "apply", "outgoing.herd").exits(0);
+        runi.run("herd", "apply", "libraries.herd").exits(0);
         runi.run("compile", "--scenario", "web.dsl", "--out", "web.jar").exits(0);
     }
 

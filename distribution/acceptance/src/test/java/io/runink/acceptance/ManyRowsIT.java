@@ -20,7 +20,7 @@ final class ManyRowsIT {
     @BeforeEach
     void prepare() throws IOException {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        runi = Trade.workspace(SharedServer.in(folder));
+        runi = Trade.workspace(SharedServer.in(folder), "many-rows");
     }
 
     @Test

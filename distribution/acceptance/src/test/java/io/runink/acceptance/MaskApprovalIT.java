@@ -8,14 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Weakening a mask needs a second person. The tests share two nodes, and use their own names. */
+/** Weakening a mask needs a second person. The tests share a cluster, and use their own names. */
 final class MaskApprovalIT {
 
     private static final String MASKED = "@Pii @Mask(Masking.REDACT)";
@@ -25,29 +24,29 @@ final class MaskApprovalIT {
     private static final String SINK = "@sink(\"json://out/SCENARIO.json\", name=\"out\")\n";
 
     private static final Pattern REMEDY =
-            Pattern.compile("'runi (contract approve \\S+ --herd shop)'");
+            Pattern.compile("'runi (contract approve \\S+ --herd masks)'");
 
     @TempDir static Path root;
 
+    private static LeasedCluster cluster;
+    private static List<Runi> nodes = List.of();
     private static Runi first = new Runi(Path.of("."));
     private static Runi second = first;
 
     @BeforeAll
     static void start() throws IOException {
-        first = node("n1", "server", "init");
-        String invitation = first.home().resolve("barn/invitation.json").toString();
-        second = node("n2", "server", "join", invitation);
-        // Each attempt blocks until the node has joined, or for 20 seconds.
-        assertThat(IntStream.range(0, 6).anyMatch(_ -> second.run("herd", "list").exit() == 0))
-                .isTrue();
-        first.write("shop.herd", "id = \"shop\"\n[policy]\nisolation = \"none\"\n");
-        first.run("herd", "apply", "shop.herd").exits(0);
+        cluster = LeasedCluster.acquire();
+        nodes = cluster.in(root);
+        first = nodes.get(0);
+        second = nodes.get(1);
+        first.write("masks.herd", "id = \"masks\"\n[policy]\nisolation = \"none\"\n");
+        first.run("herd", "apply", "masks.herd").exits(0);
         first.write("hidden.herd", "id = \"hidden\"\n");
         first.run("herd", "apply", "hidden.herd").exits(0);
         first.write(
-                "shop.policy",
+                "masks.policy",
                 """
-                herd = "shop"
+                herd = "masks"
                 [roles]
                 starter = ["run.start", "run.read", "herd.read"]
                 [[permit]]
@@ -57,21 +56,12 @@ final class MaskApprovalIT {
                 who = ["carol"]
                 what = ["starter"]
                 """);
-        first.run("policy", "apply", "shop.policy").exits(0);
-    }
-
-    private static Runi node(String name, String... command) throws IOException {
-        Runi node = new Runi(Files.createDirectory(root.resolve(name)));
-        node.with("XDG_CONFIG_HOME", root.resolve("config").toString());
-        String[] own = {"--name", name, "--listen", "127.0.0.1:" + Ports.free()};
-        node.run(Trade.concat(own, command)).exits(0);
-        return node;
+        first.run("policy", "apply", "masks.policy").exits(0);
     }
 
     @AfterAll
     static void stop() {
-        second.run("server", "stop");
-        first.run("server", "stop");
+        cluster.close();
     }
 
     /** Writes the scenario {@code p.dsl}, whose contract is given as {@code ID@VERSION}. */
@@ -92,7 +82,7 @@ final class MaskApprovalIT {
         node.write(
                 "p.dsl",
                 """
-                @herd("shop")
+                @herd("masks")
                 @contract("Person.java")
                 Scenario: %s
                 @source("csv://%s.csv", contract="Person", name="people")
@@ -237,7 +227,7 @@ final class MaskApprovalIT {
                 .contains("new version number");
         // Without a tag, the scenario runs in the only herd that the user sees.
         String tagged = Files.readString(first.folder().resolve("p.dsl"));
-        first.write("p.dsl", tagged.replace("@herd(\"shop\")", ""));
+        first.write("p.dsl", tagged.replace("@herd(\"masks\")", ""));
         denied(as("alice", first, "run --scenario p.dsl"));
         assertThat(first.folder().resolve("out/run-two.json")).doesNotExist();
     }
@@ -269,7 +259,7 @@ final class MaskApprovalIT {
         write(laptop, "foreign", "foreign@2.0.0", "", SINK);
         String local = Files.readString(laptop.folder().resolve("p.dsl"));
         // An uploaded DAG may use only the folder of its herd.
-        laptop.write("p.dsl", local.replace("://", "://herds/shop/"));
+        laptop.write("p.dsl", local.replace("://", "://herds/masks/"));
         laptop.run("compile", "--scenario", "p.dsl", "--out", "p.jar").exits(0);
         Files.copy(laptop.folder().resolve("p.jar"), first.folder().resolve("foreign.jar"));
 
@@ -325,10 +315,12 @@ final class MaskApprovalIT {
     void aLostVersionDeniesUntilAnotherUserApproves() throws IOException {
         write(first, "lost", "lost@1.0.0", MASKED, MASK + SINK);
         compile(first).exits(0);
-        // Reading makes the second node copy the files before they are deleted.
-        second.run("contract", "show", "lost").exits(0);
-        second.run("compliance", "erasures").exits(0);
-        for (Runi node : List.of(first, second)) {
+        // Reading makes each node copy the files before they are deleted.
+        for (Runi node : nodes) {
+            node.run("contract", "show", "lost", "--herd=masks").exits(0);
+            node.run("compliance", "erasures", "--herd=masks").exits(0);
+        }
+        for (Runi node : nodes) {
             try (Stream<Path> files = Files.list(node.home().resolve("contracts"))) {
                 for (Path file : files.toList()) {
                     if (Files.readString(file).contains("lost")) {

@@ -126,7 +126,7 @@ final class NetworkIT {
 
     @TempDir Path temporary;
 
-    private static DedicatedServer node;
+    private static LeasedServer node;
 
     private Runi runi;
     private ServerSocket server;
@@ -134,8 +134,8 @@ final class NetworkIT {
 
     @BeforeAll
     static void start(@TempDir Path root) throws IOException {
-        Runi runi = new Runi(Files.createDirectory(root.resolve("server")));
-        node = new DedicatedServer(runi);
+        node = LeasedServer.acquire();
+        Runi runi = node.in(Files.createDirectory(root.resolve("installer")));
         runi.run("plugin", "install", connector(root).toString()).exits(0);
     }
 

@@ -23,14 +23,15 @@ final class NoticesIT {
     @TempDir Path temporary;
 
     private final List<Map.Entry<String, String>> received = new CopyOnWriteArrayList<>();
+    private LeasedServer server;
     private Runi runi;
     private HttpServer hook;
     private volatile int answer = 503;
 
     @BeforeEach
     void prepare() throws Exception {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         Trade.workspace(runi);
         Trade.compile(runi).exits(0);
         hook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -51,14 +52,15 @@ final class NoticesIT {
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
         hook.stop(0);
     }
 
     @Test
     void aReceiverThatIsDownHearsOfAFailureLater() throws Exception {
         String url = "url=http://127.0.0.1:" + hook.getAddress().getPort() + "/hook";
-        runi.run("receivers", "put", "ops", "webhook", url).exits(0);
+        // The herds of earlier classes may still raise alerts.
+        runi.run("receivers", "put", "ops", "webhook", url, "--herd=my-data-herd").exits(0);
         assertThat(runi.run("notices", "test", "ops", "--json").exits(5).codes())
                 .containsExactly("RNK-NOTIFY-006");
         received.clear();
@@ -75,15 +77,20 @@ final class NoticesIT {
         assertThat(received)
                 .extracting(Map.Entry::getKey)
                 .containsOnly(received.getFirst().getKey());
-        Waits.await().until(this::pending, "{}"::equals);
+        Waits.await().until(() -> pending(name), "{}"::equals);
         runi.run("notices", "ack", "--all").exits(0);
     }
 
-    private String pending() {
+    private String pending(String deployment) {
         return runi.run("notices", "list", "--json")
                 .exits(0)
                 .json()
-                .at("/notices/0/pending")
+                .path("notices")
+                .valueStream()
+                .filter(it -> it.path("about").asText().equals(deployment))
+                .findFirst()
+                .orElseThrow()
+                .path("pending")
                 .toString();
     }
 }

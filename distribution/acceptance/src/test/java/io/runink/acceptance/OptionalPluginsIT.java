@@ -32,13 +32,14 @@ final class OptionalPluginsIT {
     @TempDir static Path folder;
     private static Relay relay;
 
+    private static LeasedServer server;
     private static Runi runi;
     private static TestHerd herd;
 
     @BeforeAll
     static void install() throws Exception {
-        runi = new Runi(folder);
-        DedicatedServer.start(runi);
+        server = LeasedServer.acquire();
+        runi = server.in(folder);
         relay = new Relay("127.0.0.1", URI.create(AZURE.address("")).getPort());
         herd =
                 TestHerd.named("lake", runi)
@@ -89,7 +90,7 @@ final class OptionalPluginsIT {
 
     @AfterAll
     static void stop() throws IOException {
-        runi.run("server", "stop");
+        server.close();
         relay.close();
     }
 

@@ -50,7 +50,7 @@ final class ParquetTest {
     void goesOutTypedAndComesInAgain() throws Exception {
         Path folder = Files.createDirectory(root.resolve("shop"));
         Runi runi = SharedServer.in(folder);
-        runi.run("herd", "init", "shop").exits(0);
+        runi.run("herd", "init", "columnar").exits(0);
         Files.writeString(folder.resolve("contracts/Sales.java"), CONTRACT);
         Files.writeString(folder.resolve("sales.csv"), SALES);
 
@@ -95,7 +95,7 @@ final class ParquetTest {
                 """
                 Feature: %1$s
 
-                @herd("shop")
+                @herd("columnar")
                 @contract("contracts/Sales.java")
                 Scenario: %1$s
                   @source("%2$s", contract="Sale")

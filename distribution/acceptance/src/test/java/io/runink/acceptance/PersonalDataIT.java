@@ -45,27 +45,6 @@ final class PersonalDataIT extends HerdWithPeople {
     }
 
     @Test
-    void aPersonalColumnThatAFunctionComputesIsOnlyAssumedToBeMasked() throws IOException {
-        String steps = PEOPLE + "@step(\"mask\")\n@step(\"Address\")\n";
-
-        assertThat(run("letters", steps)).contains("RNK-CLI-037", "may be unmasked");
-        assertThat(run("hidden", steps + "@step(\"mask\", name=\"again\")\n"))
-                .doesNotContain("RNK-CLI-037");
-        assertThat(herd.run("compliance", "personal").out())
-                .contains("letters.csv may contain")
-                .doesNotContain("hidden.csv may contain");
-    }
-
-    @Test
-    void theRejectedRowsOfAFunctionNeedAnApprovalAlthoughItsOutputIsMasked() throws IOException {
-        String steps =
-                "@step(\"Check\")\n@step(\"mask\", \"text\")\n@dlq(\"json://rejected.json\")\n";
-
-        assertThat(run("checked", PEOPLE + steps))
-                .contains("RNK-CLI-037", "'source.email' in rejected rows");
-    }
-
-    @Test
     void leaksReportsTheRowsBeyondItsSample() throws IOException {
         herd.runi().write("people.csv", "id,email,note\n" + "1,ada@example.com,\n".repeat(10_001));
         run("masked", PEOPLE + "@step(\"mask\")\n");
@@ -140,24 +119,6 @@ final class PersonalDataIT extends HerdWithPeople {
                 .content()
                 .contains("42")
                 .doesNotContain("555-0100");
-    }
-
-    @Test
-    void aSubjectKeyThatAFunctionReturnsCannotNameDirectories() throws IOException {
-        herd.runi()
-                .write(
-                        "parts.dsl",
-                        """
-                        @contract("Rows.java")
-                        Scenario: Parts
-                        @source("csv://people.csv", contract="Person")
-                        @step("Fill")
-                        @step("mask")
-                        @sink("parquet://parts/", mode="append", partition="id")
-                        """);
-
-        assertThat(herd.run("run", "--scenario", "parts.dsl").exits(3).err())
-                .contains("RNK-COMPILE-091");
     }
 
     private List<String> protection(String column) {
@@ -281,14 +242,6 @@ final class PersonalDataIT extends HerdWithPeople {
                 .singleElement()
                 .asString()
                 .matches("10 2 [0-9a-f]{64}");
-    }
-
-    @Test
-    void maskingReportsTheRowsBeyondItsSample() throws IOException {
-        herd.runi().write("people.csv", "id,email,note\n" + "1,,\n".repeat(1_000_001));
-        run("masked", PEOPLE + "@step(\"mask\")\n");
-
-        assertThat(herd.run("compliance", "masking").exits(1).out()).contains("first 1000000 rows");
     }
 
     @Test

@@ -17,20 +17,20 @@ final class PluginCanaryIT {
 
     @TempDir Path temporary;
 
+    private LeasedServer server;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         Files.writeString(runi.folder().resolve("lines.txt"), "one\ntwo\n");
         TestPluginCompiler.pipeline(runi.folder(), "well", "lines.txt");
-        runi.run("server", "start").exits(0);
-        TestHerd.named("default", runi).apply();
     }
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     private Runi.Result update(String version, String initialiser) throws IOException {

@@ -2,6 +2,7 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -15,19 +16,24 @@ final class PluginDevIT {
 
     @Test
     void showsWhatAChangeMakesOfTheRows() throws Exception {
-        Runi runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        try (LeasedServer server = LeasedServer.acquire()) {
+            develop(server.in(Files.createDirectory(temporary.resolve("workspace"))));
+        }
+    }
+
+    private void develop(Runi runi) throws Exception {
         new FreshInstallation(Files.createDirectory(temporary.resolve("newcomer")))
                 .environment()
                 .forEach(runi::with);
         runi.run("plugin", "new", "connector", "pets").exits(0);
         Path source = runi.folder().resolve("pets/src/main/java/com/example/pets/Pets.java");
         String text = Files.readString(source);
-        runi.run("server", "start").exits(0);
+
+        JsonNode rejected = rejected(runi);
         Process dev = runi.start("plugin", "dev", "pets");
         try {
             assertThat(await(runi, dev, "Rex")).contains("built by Maven", "quarantined 2");
-            assertThat(runi.run("quarantine", "list", "--json").exits(0).json().get("groups"))
-                    .isEmpty();
+            assertThat(rejected(runi)).isEqualTo(rejected);
 
             Files.writeString(source, text.replace("'|'", "';'"));
             assertThat(await(runi, dev, "quarantined 4")).contains("compiled in");
@@ -39,9 +45,12 @@ final class PluginDevIT {
             assertThat(runi.run("plugin", "list").exits(0).out()).contains("com.example.pets");
         } finally {
             dev.destroy();
-            runi.run("server", "stop").exits(0);
         }
         assertThat(dev.waitFor(2, TimeUnit.MINUTES)).isTrue();
+    }
+
+    private static JsonNode rejected(Runi runi) {
+        return runi.run("quarantine", "list", "--json").exits(0).json().required("groups");
     }
 
     private static String await(Runi runi, Process dev, String text) {

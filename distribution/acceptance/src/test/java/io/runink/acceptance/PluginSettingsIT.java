@@ -17,15 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class PluginSettingsIT {
 
     @TempDir static Path folder;
+    private static LeasedServer server;
     private static Runi runi;
-    private static TestHerd farm;
+    private static TestHerd ranch;
     private static TestHerd zoo;
 
     @BeforeAll
     static void start() throws IOException {
-        runi = new Runi(folder);
-        runi.run("server", "start").exits(0);
-        farm = TestHerd.named("farm", runi).inProcesses().apply();
+        server = LeasedServer.acquire();
+        runi = server.in(folder);
+        ranch = TestHerd.named("ranch", runi).inProcesses().apply();
         zoo = TestHerd.named("zoo", runi).inProcesses().apply();
         runi.run("plugin", "install", LimitPlugin.build(folder, 9)).exits(0);
         LimitPlugin.pipeline(runi);
@@ -34,7 +35,7 @@ final class PluginSettingsIT {
 
     @AfterAll
     static void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     private static void passTwoRows() {
@@ -53,7 +54,7 @@ final class PluginSettingsIT {
     void aHerdCanHaveItsOwnValue() {
         assertThat(shell("config-set limit rows 3 --for-herd zoo").exits(0).out())
                 .contains("Herd 'zoo' overrides acme.limit rows with 3.");
-        assertThat(written(farm)).isEqualTo(2);
+        assertThat(written(ranch)).isEqualTo(2);
         assertThat(written(zoo)).isEqualTo(3);
 
         shell("config-unset limit rows --for-herd zoo").exits(0);
@@ -75,7 +76,7 @@ final class PluginSettingsIT {
 
     @Test
     void aRunIsRecordedAndRepeatedWithItsValues() {
-        String run = farm.complete("limit.dsl").required("run").asText();
+        String run = ranch.complete("limit.dsl").required("run").asText();
         shell("config-set limit rows 4").exits(0);
 
         try {
@@ -85,7 +86,7 @@ final class PluginSettingsIT {
                     .contains("\"acme.limit/rows\":\"2\"");
             assertThat(runi.run("runs", "show", run).out()).contains("acme.limit/rows = 2");
             assertThat(runi.run("runs", "repeat", run).exits(0).out()).contains("the same results");
-            assertThat(written(farm)).isEqualTo(4);
+            assertThat(written(ranch)).isEqualTo(4);
         } finally {
             passTwoRows();
         }
@@ -93,7 +94,7 @@ final class PluginSettingsIT {
 
     @Test
     void aTrialShowsTheRowsThatAValueWouldRejectAndChangesNothing() {
-        assertThat(written(farm)).isEqualTo(2);
+        assertThat(written(ranch)).isEqualTo(2);
 
         assertThat(shell("config-try limit rows 1").exits(1).out())
                 .contains("rows 2 vs. 1", "- {\"text\":\"two\"}");
@@ -105,17 +106,17 @@ final class PluginSettingsIT {
     @Test
     void anUpdateWithNarrowerLimitsDoesNotFallBackToTheDefault() throws IOException {
         runi.run("plugin", "update", LimitPlugin.build(folder, 1)).exits(0);
-        Runi.Result refused = farm.run("run", "--scenario", "limit.dsl");
+        Runi.Result refused = ranch.run("run", "--scenario", "limit.dsl");
         runi.run("plugin", "rollback", "limit").exits(0);
 
         assertThat(refused.exits(3).err()).contains("RNK-CONTROL-043");
-        assertThat(written(farm)).isEqualTo(2);
+        assertThat(written(ranch)).isEqualTo(2);
     }
 
     @Test
     void theConsoleOperatesAndCompletesDeployments() throws IOException {
         runi.write(
-                "daily.dsl", "@herd(\"farm\")\n" + Files.readString(folder.resolve("limit.dsl")));
+                "daily.dsl", "@herd(\"ranch\")\n" + Files.readString(folder.resolve("limit.dsl")));
         runi.run("deploy", "--scenario", "daily.dsl", "--name", "nightly", "--every", "24h")
                 .exits(0);
 
@@ -141,7 +142,7 @@ final class PluginSettingsIT {
     void aFailedCommandEndsAChain() {
         shell("config-set limit rows 10 && config-set limit rows 3").exits(3);
 
-        assertThat(written(farm)).isEqualTo(2);
+        assertThat(written(ranch)).isEqualTo(2);
     }
 
     @Test
@@ -153,12 +154,12 @@ final class PluginSettingsIT {
                         .replaceFirst("@dlq.*", "")
                         .replace("out/", "hidden/");
         runi.write("hidden.dsl", scenario.replace(limit, limit + "\n" + none));
-        farm.complete("hidden.dsl");
+        ranch.complete("hidden.dsl");
         assertThat(shell("config-try limit rows 1").exits(1).out())
                 .contains("rejected rows: 2 vs. 3");
 
         runi.write("hidden.dsl", scenario.replace(limit, none + "\n" + limit));
-        farm.complete("hidden.dsl");
+        ranch.complete("hidden.dsl");
         assertThat(shell("config-try limit rows 1").err()).contains("passes no rows");
     }
 }

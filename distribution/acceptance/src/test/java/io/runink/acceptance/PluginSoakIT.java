@@ -64,6 +64,7 @@ final class PluginSoakIT {
 
     @TempDir static Path temporary;
 
+    private static LeasedServer server;
     private static Runi runi;
     private static Path first;
     private static Path second;
@@ -74,7 +75,8 @@ final class PluginSoakIT {
 
     @BeforeAll
     static void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         first = TestPluginCompiler.connector(temporary, "soak", "1.0.0", "");
         second = TestPluginCompiler.connector(temporary, "soak", "2.0.0", "");
         check =
@@ -96,7 +98,7 @@ final class PluginSoakIT {
                         .replace(
                                 "String text",
                                 "@io.runink.api.Format(io.runink.api.Formats.EMAIL) String text"));
-        runi.run("server", "start").exits(0);
+
         runi.run("plugin", "install", first.toString()).exits(0);
         runi.run("compile", "--scenario", "soak.dsl", "--out", "soak.jar").exits(0);
         Run run = run();
@@ -106,7 +108,7 @@ final class PluginSoakIT {
 
     @AfterAll
     static void stop() {
-        runi.run("server", "stop").exits(0);
+        server.close();
     }
 
     /** Each row is unique, and the first row of each file violates the rule. */
@@ -232,8 +234,10 @@ final class PluginSoakIT {
     }
 
     private Process console(Path script) throws IOException {
-        return new ProcessBuilder(Runi.distribution().resolve("bin/runi").toString(), "shell")
-                .directory(runi.folder().toFile())
+        ProcessBuilder shell =
+                new ProcessBuilder(Runi.distribution().resolve("bin/runi").toString(), "shell");
+        shell.environment().putAll(runi.environment());
+        return shell.directory(runi.folder().toFile())
                 .redirectInput(script.toFile())
                 .redirectOutput(temporary.resolve("console").toFile())
                 .redirectErrorStream(true)

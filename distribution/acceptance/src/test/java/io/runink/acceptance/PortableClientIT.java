@@ -51,15 +51,15 @@ final class PortableClientIT {
         client.write(
                 "features/count.dsl",
                 """
-                @herd("farm")
+                @herd("vineyard")
                 @contract("contracts/Row.java")
                 @golden("golden/count")
                 @every(day, at="06:00", in="UTC")
                 Scenario: Count
-                  @source("csv://herds/farm/in/*.csv", contract="Row")
+                  @source("csv://herds/vineyard/in/*.csv", contract="Row")
                   @step("sql", "SELECT count(*) AS n FROM input")
-                  @sink("csv://herds/farm/count.csv")
-                  @dlq("json://herds/farm/rejected.json")
+                  @sink("csv://herds/vineyard/count.csv")
+                  @dlq("json://herds/vineyard/rejected.json")
                 """);
     }
 
@@ -86,7 +86,7 @@ final class PortableClientIT {
 
     @Test
     void commandsThatNeedAHomeAreRejected() throws IOException {
-        client.write("environments/dev.toml", "herd = \"farm\"\n");
+        client.write("environments/dev.toml", "herd = \"vineyard\"\n");
 
         assertThat(run("plugin", "remove", "csv").exits(4).err()).contains("RNK-CLI-099");
         assertThat(run("apply", "--env", "dev").exits(4).err()).contains("RNK-CLI-099");
@@ -94,12 +94,15 @@ final class PortableClientIT {
 
     @Test
     void itPlansWhatTheLinuxCommandPlansAndAppliesIt() throws Exception {
-        Runi server = new Runi(Files.createDirectory(temporary.resolve("server")));
-        try (TokenIssuer issuer = new TokenIssuer()) {
-            String url = serve(server, issuer);
+        try (LeasedServer server = LeasedServer.governed();
+                TokenIssuer issuer = new TokenIssuer()) {
+            permit(server.workspace(), issuer);
+            String url = server.url();
             String token = issuer.token("ci");
             client.with("RUNINK_TOKEN", token)
-                    .write("environments/prod.toml", "herd = \"farm\"\nserver = \"" + url + "\"\n");
+                    .write(
+                            "environments/prod.toml",
+                            "herd = \"vineyard\"\nserver = \"" + url + "\"\n");
             JsonNode expected =
                     new Runi(client.folder())
                             .with("RUNINK_TOKEN", token)
@@ -113,26 +116,21 @@ final class PortableClientIT {
             run("apply", "plan.json").exits(0);
             assertThat(run("deployments", "list", "--server", url).exits(0).out())
                     .contains("count");
-        } finally {
-            server.run("server", "stop");
         }
     }
 
-    private static String serve(Runi server, TokenIssuer issuer) throws IOException {
+    private static void permit(Runi server, TokenIssuer issuer) throws IOException {
         server.write("access/sign-in.toml", issuer.settings());
-        server.write("farm.herd", "id = \"farm\"\n[policy]\nisolation = \"sandbox\"\n");
+        server.write("vineyard.herd", "id = \"vineyard\"\n[policy]\nisolation = \"sandbox\"\n");
         server.write(
-                "farm.policy",
+                "vineyard.policy",
                 """
-                herd = "farm"
+                herd = "vineyard"
                 [[permit]]
                 who = ["client:ci"]
                 what = ["engineer", "herd.write"]
                 """);
-        JsonNode status =
-                server.run("server", "start", "--http", "127.0.0.1:0", "--json").exits(0).json();
-        server.run("herd", "apply", "farm.herd").exits(0);
-        server.run("policy", "apply", "farm.policy").exits(0);
-        return status.required("http").asText();
+        server.run("herd", "apply", "vineyard.herd").exits(0);
+        server.run("policy", "apply", "vineyard.policy").exits(0);
     }
 }

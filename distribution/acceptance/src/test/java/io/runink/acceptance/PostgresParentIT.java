@@ -15,7 +15,7 @@ final class PostgresParentIT {
             """
             @contract("Shop.java")
             Feature: Shop
-            @herd("my-data-herd")
+            @herd("HERD")
             Scenario: Shop
               @source("csv://buyers.csv", contract="Buyer", name="buyers")
               @source("csv://sales.csv", contract="Sale", name="sales")
@@ -53,7 +53,9 @@ final class PostgresParentIT {
         String login = "user=\"postgres\", secrets=[\"database\"], ca=\"certs/ca.pem\"";
         tables.write(
                 "shop.dsl",
-                SCENARIO.replace("SERVER", tables.server.address("")).replace("LOGIN", login));
+                SCENARIO.replace("HERD", TradeTables.HERD)
+                        .replace("SERVER", tables.server.address(""))
+                        .replace("LOGIN", login));
 
         JsonNode held = tables.runi.run("run", "--scenario", "shop.dsl", "--json").json();
         assertThat(held.at("/status").asText()).as("%s", held).isEqualTo("held");

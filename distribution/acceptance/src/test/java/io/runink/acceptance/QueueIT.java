@@ -54,8 +54,7 @@ final class QueueIT {
     private static final int POLLS_MAX = 400;
     private static final long POLL_MILLIS = 300;
 
-    @TempDir static Path shared;
-    private static DedicatedServer server;
+    private static LeasedServer server;
 
     @TempDir Path temporary;
 
@@ -65,11 +64,10 @@ final class QueueIT {
     private List<String> herds = List.of();
 
     @BeforeAll
-    static void start() throws IOException {
-        Runi owner = new Runi(Files.createDirectory(shared.resolve("server")));
-        server = new DedicatedServer(owner);
+    static void start() {
+        server = LeasedServer.acquire();
         // No run here would use a warm slice.
-        CheapSlices.startOnDemand(owner);
+        CheapSlices.startOnDemand(server.workspace());
     }
 
     @AfterAll
@@ -214,8 +212,7 @@ final class QueueIT {
         assertThat(why.path("cause").asText()).isIn("quota", "no-room");
         assertThat(why.path("change").asText()).startsWith("it would start now");
 
-        runi.run("server", "stop").exits(0);
-        runi.run("server", "start").exits(0);
+        server.restart();
         assertThat(running(0)).isEqualTo(waits);
         runi.run("runs", "cancel", waits).exits(0);
     }

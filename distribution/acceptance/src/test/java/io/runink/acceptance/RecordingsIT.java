@@ -18,7 +18,7 @@ final class RecordingsIT {
     @Test
     void showWhatEverySliceSpentItsTimeOn() throws Exception {
         Path folder = Files.createDirectory(temporary.resolve("workspace"));
-        Runi runi = Trade.workspace(SharedServer.in(folder));
+        Runi runi = Trade.workspace(SharedServer.in(folder), "recordings");
         Trade.compile(runi).exits(0);
         Trade.synth(runi, "--rows", "20000").exits(0);
         Runi.Result result =

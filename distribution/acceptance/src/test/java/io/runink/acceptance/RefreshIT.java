@@ -20,9 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Refreshes, reruns and backfills of pipelines that read and write files. */
 final class RefreshIT {
-    @TempDir static Path home;
-    private static DedicatedServer server;
-    private static int herds;
+
+    private static LeasedServer server;
 
     @TempDir Path folder;
     private Runi runi;
@@ -30,7 +29,7 @@ final class RefreshIT {
 
     @BeforeAll
     static void start() {
-        server = new DedicatedServer(new Runi(home));
+        server = LeasedServer.acquire();
     }
 
     @AfterAll
@@ -42,9 +41,7 @@ final class RefreshIT {
     void createHerd() throws IOException {
         runi = server.in(folder);
         // The test of a fan-out covers refreshes in processes.
-        herd =
-                new OperatedHerd(
-                        runi, TestHerd.named("h" + ++herds, runi).inThreads().apply().name());
+        herd = new OperatedHerd(runi, TestHerd.unique(runi).inThreads().apply().name());
         runi.write(
                 "Item.java",
                 """

@@ -32,6 +32,7 @@ final class RemoteIT {
                 .formatted(folder);
     }
 
+    private LeasedServer leased;
     private Runi server = new Runi(Path.of("unset"));
     private Runi elsewhere = new Runi(Path.of("unset"));
     private TokenIssuer issuer;
@@ -40,14 +41,14 @@ final class RemoteIT {
     @BeforeAll
     void serve(@TempDir Path temporary) throws Exception {
         issuer = new TokenIssuer();
-        server = new Runi(Files.createDirectory(temporary.resolve("server")));
+        leased = LeasedServer.governed();
+        server = leased.workspace();
         write(server, "access/sign-in.toml", issuer.settings());
         write(server, "farm.herd", "id = \"farm\"\n[policy]\nisolation = \"process\"\n");
         write(server, "farm.policy", policy("farm", "engineer"));
-        server.run("server", "start", "--http", "127.0.0.1:0", "--http-base", "/x").exits(0);
         server.run("herd", "apply", "farm.herd").exits(0);
         server.run("policy", "apply", "farm.policy").exits(0);
-        url = server.run("server", "status", "--json").exits(0).json().path("http").asText();
+        url = leased.url();
         elsewhere =
                 new Runi(Files.createDirectory(temporary.resolve("elsewhere")))
                         .with("RUNINK_TOKEN", issuer.token("nightly"));
@@ -64,7 +65,7 @@ final class RemoteIT {
 
     @AfterAll
     void stop() {
-        server.run("server", "stop");
+        leased.close();
         issuer.close();
     }
 

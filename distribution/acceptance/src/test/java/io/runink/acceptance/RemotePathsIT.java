@@ -64,6 +64,7 @@ final class RemotePathsIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> tokens = new ArrayList<>();
     private final Map<String, String> valid = new HashMap<>();
+    private LeasedServer server;
     private Runi runi = new Runi(Path.of("unset"));
     private URI api = URI.create("unset:/");
     private Path outside = Path.of("unset");
@@ -74,17 +75,15 @@ final class RemotePathsIT {
     @BeforeAll
     void serve(@TempDir Path temporary) throws Exception {
         issuer = new TokenIssuer();
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        server = LeasedServer.governed();
+        runi = server.workspace();
         runi.write("access/sign-in.toml", issuer.settings());
         runi.write("Row.java", CONTRACT);
-        run("server start --http 127.0.0.1:0");
-        api =
-                URI.create(run("server status --json").json().path("http").asText())
-                        .resolve("api/v1/");
-        for (String herd : List.of("farm", "dairy")) {
+        api = URI.create(server.url()).resolve("api/v1/");
+        for (String herd : List.of("meadow", "cellar")) {
             TestHerd.named(herd, runi).apply();
         }
-        permit("farm", "engineer", List.of("farmer"));
+        permit("meadow", "engineer", List.of("farmer"));
         List<String> names = IntStream.range(0, ADMINISTRATORS).mapToObj(it -> "a" + it).toList();
         permit("*", "administrator", names);
         for (String name : names) {
@@ -92,7 +91,7 @@ final class RemotePathsIT {
         }
         createResources();
         outside = temporary.resolve(PRESENT);
-        List<Path> folders = List.of(outside, runi.folder().resolve("herds/dairy/" + PRESENT));
+        List<Path> folders = List.of(outside, runi.folder().resolve("herds/cellar/" + PRESENT));
         for (Path folder : folders) {
             Files.createDirectories(folder);
             Files.writeString(folder.resolve("rows.csv"), "id\na\n");
@@ -104,14 +103,15 @@ final class RemotePathsIT {
 
     /** Valid values for the other parameters, so that a request gets as far as it can. */
     private void createResources() throws IOException {
-        runi.write("herds/farm/in.csv", "id\na\n\"\"\n");
+        runi.write("herds/meadow/in.csv", "id\na\n\"\"\n");
         String dag =
-                compile("farm", "json://lake/farm/rows.json", "@dlq(\"json://rejected.json\")");
+                compile("meadow", "json://lake/meadow/rows.json", "@dlq(\"json://rejected.json\")");
         String run = run("run --json --dag a.jar").json().path("run").asText();
         run("deploy --dag a.jar --name copy --on-hook call");
         run("deployments pause copy");
         valid.putAll(Map.of("dag", dag, "digest", dag, "run", run, "runs/id", run, "id", "row"));
-        valid.putAll(Map.of("herd", "farm", "name", "copy", "deployment", "copy", "hook", "call"));
+        valid.putAll(
+                Map.of("herd", "meadow", "name", "copy", "deployment", "copy", "hook", "call"));
         valid.putAll(Map.of("version", "1.0.0", "older", "1.0.0", "format", "odcs", "row", "1"));
         valid.putAll(Map.of("channel", "webhook", "settings", "url=" + issuer.name(), "key", "k"));
         valid.putAll(Map.of("engine", "spare", "address", "local:1", "staging", "/nowhere"));
@@ -123,7 +123,7 @@ final class RemotePathsIT {
 
     @AfterAll
     void stop() {
-        runi.run("server", "stop");
+        server.close();
         issuer.close();
         client.close();
         opened.close();
@@ -167,7 +167,7 @@ final class RemotePathsIT {
     private List<String> paths() {
         return List.of(
                 outside + "/rows.csv",
-                "herds/dairy/" + PRESENT + "/Row.java",
+                "herds/cellar/" + PRESENT + "/Row.java",
                 "csv://" + outside + "/*.csv",
                 outside + "/rows.csv:1",
                 "ca=" + outside + "/rows.csv",
@@ -354,10 +354,10 @@ final class RemotePathsIT {
                 send(
                         "POST",
                         "contracts/row/drift",
-                        "{\"herd\": \"farm\", \"run\": \"" + valid.get("run") + "\"}");
+                        "{\"herd\": \"meadow\", \"run\": \"" + valid.get("run") + "\"}");
 
         assertThat(response.status()).as(response.body()).isEqualTo(200);
-        assertThat(response.body()).contains("herds/farm/in.csv");
+        assertThat(response.body()).contains("herds/meadow/in.csv");
     }
 
     @Test
@@ -376,38 +376,38 @@ final class RemotePathsIT {
                 List.of(
                         "@on(file=\"csv://" + outside + "/*.csv\")",
                         "@step(\"command\", run=[\"python3\", \"scripts/a.py\"], contract=\"Row\")")) {
-            String dag = compile("farm", "json://herds/farm/out.json", tag);
+            String dag = compile("meadow", "json://herds/meadow/out.json", tag);
             HttpRequest.BodyPublisher jar =
                     HttpRequest.BodyPublishers.ofFile(runi.folder().resolve("a.jar"));
 
             assertThat(send(issuer.token("farmer"), "PUT", "dags/" + dag, jar).body())
-                    .contains("RNK-CLI-017", "expected a path under 'herds/farm'");
+                    .contains("RNK-CLI-017", "expected a path under 'herds/meadow'");
         }
     }
 
     @Test
     void subscribingToADatasetRequiresReadingTheRunsOfItsHerd() throws Exception {
-        compile("dairy", "json://lake/dairy/milk.json", "");
+        compile("cellar", "json://lake/cellar/milk.json", "");
         String dag =
                 compile(
-                        "farm",
-                        "json://herds/farm/out.json",
-                        "@on(dataset=\"json://lake/dairy/milk.json\")");
+                        "meadow",
+                        "json://herds/meadow/out.json",
+                        "@on(dataset=\"json://lake/cellar/milk.json\")");
 
         for (String dataset :
                 List.of(
                         "",
-                        "json://lake/dairy/milk.json",
+                        "json://lake/cellar/milk.json",
                         "json://lake",
                         "json://lake/unknown.json",
-                        "json://herds/dairy/a.json")) {
+                        "json://herds/cellar/a.json")) {
             assertThat(subscribe(dag, dataset).body())
                     .as(dataset)
                     .contains("RNK-CLI-017", "may not subscribe");
         }
-        assertThat(subscribe(dag, "json://lake/farm/rows.json").status()).isEqualTo(200);
-        permit("dairy", "viewer", List.of("farmer"));
-        assertThat(subscribe(dag, "json://lake/dairy/milk.json").status()).isEqualTo(200);
+        assertThat(subscribe(dag, "json://lake/meadow/rows.json").status()).isEqualTo(200);
+        permit("cellar", "viewer", List.of("farmer"));
+        assertThat(subscribe(dag, "json://lake/cellar/milk.json").status()).isEqualTo(200);
     }
 
     /** Deploys with a dataset trigger; an empty dataset leaves the choice to the scenario. */

@@ -80,12 +80,13 @@ final class RetainingPluginIT {
             """;
 
     @TempDir static Path temporary;
+    private static LeasedServer server;
     private static Runi runi;
 
     @BeforeAll
     static void start() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         ReusedSlices.herd(runi, "plugins", "process", "reuse-slices = true");
         runi.run("plugin", "install", build("1.0.0")).exits(0);
         TestPluginCompiler.pipeline(runi.folder(), "keeps", "retain.txt");
@@ -93,7 +94,7 @@ final class RetainingPluginIT {
 
     @AfterAll
     static void stop() {
-        runi.run("server", "stop").exits(0);
+        server.close();
     }
 
     private static String build(String version) throws IOException {
@@ -106,6 +107,7 @@ final class RetainingPluginIT {
         runi.write("retain.txt", retained);
         return ReusedSlices.run(
                 runi,
+                "--herd=plugins",
                 "--scenario",
                 "keeps.dsl",
                 "--isolation",
@@ -145,9 +147,7 @@ final class RetainingPluginIT {
     void aSliceThatFailsTheCheckIsReplacedByAWarmOneWhichCanBeReused() throws Exception {
         run("file", true);
         // Slices do not warm up while the machine is overloaded, so this wait may time out.
-        for (int i = 0;
-                i < 100 && !ReusedSlices.list(runi).findValuesAsText("state").contains("PARKED");
-                i++) {
+        for (int i = 0; i < 100 && !parked(); i++) {
             Thread.sleep(100);
         }
         long failed = ReusedSlices.list(runi).at("/pool/failedChecks").asLong();
@@ -155,6 +155,14 @@ final class RetainingPluginIT {
         run("nothing", true);
 
         assertThat(ReusedSlices.list(runi).at("/pool/failedChecks").asLong()).isEqualTo(failed);
+    }
+
+    private static boolean parked() {
+        return ReusedSlices.list(runi)
+                .path("slices")
+                .valueStream()
+                .filter(it -> it.path("herd").asText().equals("plugins"))
+                .anyMatch(it -> it.path("state").asText().equals("PARKED"));
     }
 
     @Test

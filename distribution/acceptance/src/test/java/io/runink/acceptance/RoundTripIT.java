@@ -123,12 +123,13 @@ final class RoundTripIT {
 
     private FileServer files;
     private RowStore service;
+    private LeasedServer server;
     private Runi runi;
 
     @BeforeEach
     void prepare() throws Exception {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
+        server = LeasedServer.acquire();
+        runi = server.in(Files.createDirectory(temporary.resolve("workspace")));
         files = new FileServer(Files.createDirectory(temporary.resolve("files")));
         service = new RowStore();
         postgres.execute(
@@ -210,7 +211,7 @@ final class RoundTripIT {
 
     @AfterEach
     void stop() throws IOException {
-        runi.run("server", "stop");
+        server.close();
         files.close();
         service.close();
     }

@@ -49,7 +49,7 @@ final class RunOutputIT {
     private static final String SCENARIO =
             """
             @contract("Items.java")
-            @herd("farm")
+            @herd("press")
             Scenario: Items
               @source("csv://items.csv", contract="Item", name="items")
               @step("Talk", name="talk")
@@ -60,31 +60,33 @@ final class RunOutputIT {
 
     @TempDir Path temporary;
 
+    private LeasedServer server;
     private Runi runi;
     private TokenIssuer issuer;
 
     @BeforeEach
     void serve() throws Exception {
         issuer = new TokenIssuer();
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        server = LeasedServer.governed();
+        runi = server.workspace();
         runi.write("access/sign-in.toml", issuer.settings());
         runi.write("Items.java", CONTRACT);
         runi.write("scripts/print.sh", SCRIPT);
         runi.write("items.dsl", SCENARIO);
         runi.write("items.csv", "id\na\n");
         runi.write(
-                "farm.herd",
+                "press.herd",
                 """
-                id = "farm"
+                id = "press"
                 [policy]
                 isolation = "process"
                 [grants]
                 commands = ["sh"]
                 """);
         runi.write(
-                "farm.policy",
+                "press.policy",
                 """
-                herd = "farm"
+                herd = "press"
                 [[permit]]
                 who = ["client:reader"]
                 what = ["viewer", "run.output"]
@@ -92,22 +94,22 @@ final class RunOutputIT {
                 who = ["eve"]
                 what = ["engineer"]
                 """);
-        runi.run("server", "start", "--http", "127.0.0.1:0").exits(0);
-        runi.run("herd", "apply", "farm.herd").exits(0);
-        runi.run("policy", "apply", "farm.policy").exits(0);
-        runi.given(SECRET).run("secrets", "put", "token", "--herd", "farm").exits(0);
+
+        runi.run("herd", "apply", "press.herd").exits(0);
+        runi.run("policy", "apply", "press.policy").exits(0);
+        runi.given(SECRET).run("secrets", "put", "token", "--herd", "press").exits(0);
     }
 
     @AfterEach
     void stop() {
-        runi.run("server", "stop");
+        server.close();
         issuer.close();
     }
 
     @Test
     void outputIsLiveAndHasNoSecret() throws Exception {
         String run = runi.run("run", "--scenario", "items.dsl", "--detach").exits(0).out().strip();
-        String url = runi.run("server", "status", "--json").exits(0).json().path("http").asText();
+        String url = server.url();
         Runi remote =
                 new Runi(Files.createDirectory(temporary.resolve("elsewhere")))
                         .with("RUNINK_TOKEN", issuer.token("reader"));

@@ -114,6 +114,13 @@ final class Runi {
         environment.remove(variable);
     }
 
+    /** Returns a {@code runi} in another directory, with this one's home and variables. */
+    Runi at(Path other) {
+        Runi moved = new Runi(other);
+        moved.environment.putAll(environment);
+        return moved.with("RUNINK_HOME", home().toString());
+    }
+
     /** Allows a kernel to stay warm, as in interactive use. */
     Runi warm() {
         return with("CI", "");
@@ -184,10 +191,14 @@ final class Runi {
     }
 
     /** Waits until all runs have completed or failed, and returns them, newest first. */
-    JsonNode endedRuns() {
+    JsonNode endedRuns(String... options) {
         return Waits.await()
                 .until(
-                        () -> run("runs", "list", "--json").exits(0).json().path("runs"),
+                        () ->
+                                run(Trade.concat(options, "runs", "list", "--json"))
+                                        .exits(0)
+                                        .json()
+                                        .path("runs"),
                         it ->
                                 List.of("completed", "failed")
                                         .containsAll(it.findValuesAsText("status")));

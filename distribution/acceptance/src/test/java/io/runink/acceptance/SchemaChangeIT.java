@@ -22,13 +22,15 @@ final class SchemaChangeIT {
     @TempDir Path root;
 
     private final PostgresServer server = PostgresServer.shared();
+    private LeasedServer node;
     private Runi runi;
     private ManualPage shell;
 
     @BeforeEach
     void prepare() throws Exception {
         server.execute("CREATE USER changer SUPERUSER PASSWORD 'changer'");
-        runi = new Runi(Files.createDirectory(root.resolve("shop")));
+        node = LeasedServer.acquire();
+        runi = node.in(Files.createDirectory(root.resolve("shop")));
         Map<String, String> environment = new HashMap<>(runi.environment());
         environment.put("PATH", Runi.distribution().resolve("bin") + ":" + System.getenv("PATH"));
         environment.put("PGHOST", "localhost");
@@ -37,8 +39,8 @@ final class SchemaChangeIT {
         environment.put("PGUSER", "changer");
         environment.put("PGPASSWORD", "changer");
         shell = new ManualPage("guides/replication.md", runi.folder(), environment);
-        DedicatedServer.start(runi);
-        runi.run("herd", "init", "shop", "--example", "warehouse").exits(0);
+
+        runi.run("herd", "init", "changing", "--example", "warehouse").exits(0);
         // Only the test starts runs.
         shell.execute(
                 """
@@ -59,11 +61,14 @@ final class SchemaChangeIT {
 
     @AfterEach
     void stop() throws SQLException {
-        runi.run("server", "stop");
-        server.execute(
-                "DROP DATABASE IF EXISTS shop WITH (FORCE)",
-                "DROP DATABASE IF EXISTS " + PROD + " WITH (FORCE)",
-                "DROP USER IF EXISTS changer, runink_prod");
+        try {
+            node.close();
+        } finally {
+            server.execute(
+                    "DROP DATABASE IF EXISTS shop WITH (FORCE)",
+                    "DROP DATABASE IF EXISTS " + PROD + " WITH (FORCE)",
+                    "DROP USER IF EXISTS changer, runink_prod");
+        }
     }
 
     private String sql(String database, String statements) throws Exception {

@@ -10,10 +10,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -26,28 +24,26 @@ final class ServerIT {
 
     private static final String FILES = "io.runink.connector.file";
 
+    private static final String HERD = "served";
+
     @TempDir static Path temporary;
 
+    private static LeasedServer server;
     private static Runi runi;
 
     @BeforeAll
     static void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
-        runi.run("server", "start").exits(0);
-        Trade.workspace(runi);
+        server = LeasedServer.acquire();
+        runi =
+                Trade.workspace(
+                        server.in(Files.createDirectory(temporary.resolve("workspace"))), HERD);
         Trade.compile(runi).exits(0);
         Trade.synth(runi, "--rows", "5000").exits(0);
     }
 
-    /** One test kills the server. */
-    @BeforeEach
-    void start() {
-        runi.run("server", "start").exits(0);
-    }
-
     @AfterAll
     static void stop() {
-        runi.run("server", "stop");
+        server.close();
     }
 
     private long batches() {
@@ -67,7 +63,7 @@ final class ServerIT {
     /** Any order passes, but the other tests are faster before the restart. */
     @Order(Order.DEFAULT + 1)
     @Test
-    void aSettingOfTheConsoleIsUsedByTheNextRunAndSurvivesARestart() {
+    void aSettingOfTheConsoleIsUsedByTheNextRunAndSurvivesARestart() throws Exception {
         assertThat(runi.run("server", "status").exits(0).out()).contains("is running on");
         long before = batches();
         runi.run("shell", "-c", "runink:config-set " + FILES + " batch-rows 100").exits(0);
@@ -75,31 +71,18 @@ final class ServerIT {
                 .contains("batch-rows")
                 .contains("100");
         assertThat(batches()).isEqualTo(50).isGreaterThan(before);
-        assertThat(runi.run("shell", "-c", "runink:runs").exits(0).out()).contains("completed");
+        assertThat(runi.run("shell", "-c", "runink:runs").exits(0).out())
+                .containsPattern(HERD + ".* completed|completed .*" + HERD);
         assertThat(runi.run("shell", "-c", "runink:plugins").exits(0).out()).contains(FILES);
-        assertThat(runi.run("shell", "-c", "runink:herds").exits(0).out()).contains("my-data-herd");
-        runi.run("server", "stop").exits(0);
-        runi.run("server", "start").exits(0);
+        assertThat(runi.run("shell", "-c", "runink:herds").exits(0).out()).contains(HERD);
+        server.restart();
         assertThat(batches()).isEqualTo(50);
-    }
-
-    /** Runs last, which saves starting another server. */
-    @Order(Order.DEFAULT + 2)
-    @Test
-    void theSocketOfAKilledServerKeepsNobodyFromWorking() throws Exception {
-        long pid = runi.run("server", "status", "--json").exits(0).json().get("pid").asLong();
-        ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
-        server.destroyForcibly();
-        server.onExit().get(10, TimeUnit.SECONDS);
-        assertThat(runi.folder().resolve(".runink/run/kernel.sock")).exists();
-        assertThat(runi.run("herd", "list").exits(0).out()).contains("my-data-herd");
-        assertThat(runi.run("herd", "show", "nobody", "--json").exit()).isNotZero();
     }
 
     @Test
     void metricsAreScrapedWhileAServerRuns() throws Exception {
         batches();
-        String url = Files.readString(runi.folder().resolve(".runink/run/metrics.url")).strip();
+        String url = Files.readString(runi.home().resolve("run/metrics.url")).strip();
         assertThat(url).startsWith("http://127.0.0.1:");
         String text =
                 HttpClient.newHttpClient()
@@ -107,13 +90,13 @@ final class ServerIT {
                                 HttpRequest.newBuilder(URI.create(url)).build(),
                                 HttpResponse.BodyHandlers.ofString())
                         .body();
-        assertThat(text).contains("runink_").contains("my-data-herd");
+        assertThat(text).contains("runink_").contains(HERD);
     }
 
     @Test
     void aJarThatIsDroppedIntoTheFolderIsInstalledOrRefusedWithItsReason() throws Exception {
         runi.run("plugin", "remove", "unique").exits(0);
-        Path plugins = runi.folder().resolve(".runink/plugins");
+        Path plugins = runi.home().resolve("plugins");
         Files.copy(
                 Runi.distribution().resolve("lib/plugins/io.runink.contract.key.jar"),
                 plugins.resolve("dropped.jar"));

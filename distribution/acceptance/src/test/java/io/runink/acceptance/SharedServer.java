@@ -1,17 +1,15 @@
 package io.runink.acceptance;
 
+import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
- * A server shared by all tests in a JVM, for testing command behavior: booting a kernel per command
- * takes ten times the CPU time. Tests of homes, plugins, settings and processes use their own home.
- *
- * <p>A {@link TestHerd} separates the contracts, secrets and lineage of a test from the others.
+ * The server that all test JVMs use at the same time: booting a kernel per command takes ten times
+ * the CPU time. A {@link TestHerd} separates the contracts, secrets and lineage of a test from the
+ * others. A class that changes anything outside its herds needs a {@link LeasedServer}.
  */
 final class SharedServer {
 
@@ -20,50 +18,34 @@ final class SharedServer {
     /** Started on first use. */
     private static final class Started {
 
-        static final Runi SERVER = start();
-
-        private static Runi start() {
-            try {
-                Path root = Files.createTempDirectory("shared-server");
-                Runi server = new Runi(Files.createDirectory(root.resolve("workspace")));
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, root)));
-                server.with("XDG_CONFIG_HOME", root.resolve("config").toString());
-                DedicatedServer.start(server);
-
-                // Scenarios that name no herd have this one, whatever others are defined.
-                Path herd = server.folder().resolve("default.herd");
-                Files.writeString(
-                        herd,
-                        """
-                        id = "default"
-                        [labels]
-                        of = "tests"
-                        [policy]
-                        isolation = "%s"
-                        reuse-slices = true
-                        """
-                                .formatted(FiveCommandsTest.level()));
-                server.run("herd", "apply", herd.toString()).exits(0);
-                return server;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        private static void end(Runi server, Path root) {
-            server.run("server", "stop").exits(0);
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        static final Path HOME =
+                owner(SharedFixtures.ofModule().get("plain", SharedServer::start)).home();
     }
 
     /** Returns a {@code runi} in the test's directory that uses this server. */
     static Runi in(Path folder) {
-        return new Runi(folder).with("RUNINK_HOME", Started.SERVER.home().toString());
+        return new Runi(folder).with("RUNINK_HOME", Started.HOME.toString());
+    }
+
+    /** Returns a {@code runi} in the workspace of a fixture's server. */
+    static Runi owner(FixtureDirectory directory) {
+        return new Runi(directory.path().resolve("workspace"))
+                .with("XDG_CONFIG_HOME", directory.path().resolve("config").toString());
+    }
+
+    private static void start(FixtureDirectory directory) throws IOException {
+        // Its capacity must suffice for the runs of several JVMs.
+        int cores = 2 * Runtime.getRuntime().availableProcessors();
+        String options = Runi.JAVA_OPTIONS + " -XX:ActiveProcessorCount=" + cores;
+        start(directory, owner(directory).with("RUNINK_JAVA_OPTIONS", options));
+    }
+
+    /** Starts the server of a fixture. */
+    static void start(FixtureDirectory directory, Runi owner, String... options)
+            throws IOException {
+        Files.createDirectory(owner.folder());
+        directory.add(DedicatedServer.start(owner, options));
+        // Scenarios that name no herd have this one, whatever others are defined.
+        TestHerd.named("default", owner).apply();
     }
 }

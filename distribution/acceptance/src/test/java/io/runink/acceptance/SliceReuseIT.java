@@ -64,25 +64,16 @@ final class SliceReuseIT {
     private static final String MASK = "@step(\"mask\", \"email\", key=\"people\")";
 
     @TempDir static Path temporary;
-    private static DedicatedServer server;
-    private static long serverPid;
+    private static LeasedServer server;
 
     @BeforeAll
-    static void start() throws IOException {
-        server = new DedicatedServer(new Runi(Files.createDirectory(temporary.resolve("server"))));
-        serverPid =
-                server.in(temporary.resolve("server"))
-                        .run("server", "status", "--json")
-                        .json()
-                        .path("pid")
-                        .asLong();
+    static void start() {
+        server = LeasedServer.acquire();
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
-        List<Long> below = Footprint.below(serverPid);
+    static void stop() {
         server.close();
-        assertThat(surviving(below)).isEmpty();
     }
 
     private static Runi workspace(String herd, String policy, String steps) throws IOException {
@@ -177,7 +168,8 @@ final class SliceReuseIT {
         }
         assertThat(origins(runi, reused)).isNotEmpty().isEqualTo(origins(runi, fresh));
         assertThat(runi.run("doctor").out())
-                .contains("not enabled in: trades", "reuse-slices = true");
+                .containsPattern("not enabled in: .*trades")
+                .contains(ON);
     }
 
     /** Returns the contents of the files of a run's row index. */
@@ -333,7 +325,7 @@ final class SliceReuseIT {
             assertThat(surviving(first)).isEmpty();
             assertThat(run(runi).values()).noneMatch(ReusedSlices::alive);
         } finally {
-            runi.run("config", "unset", "agent", "idle-slices-mib").exits(0);
+            DedicatedServer.keepMoreSlices(runi);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.SequencedMap;
 /** A master and two workers of one core. */
 final class SparkCluster implements AutoCloseable {
 
-    private static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = "127.0.0.1";
 
     /**
      * Settings that spare each driver and executor from compiling query plans, which costs more
@@ -63,13 +63,8 @@ final class SparkCluster implements AutoCloseable {
     record Machine(String host, List<String> wrapper) {}
 
     /** Starts a cluster on loopback. */
-    SparkCluster(Path folder) throws IOException, InterruptedException {
-        this(folder, "");
-    }
-
-    /** Starts a cluster on loopback, with additional lines of {@code spark-defaults.conf}. */
-    SparkCluster(Path folder, String settings) throws IOException, InterruptedException {
-        this(folder, Collections.nCopies(3, new Machine(LOOPBACK, List.of())), settings);
+    SparkCluster(Path folder) throws IOException {
+        this(folder, Collections.nCopies(3, new Machine(LOOPBACK, List.of())), "");
     }
 
     /**
@@ -78,11 +73,16 @@ final class SparkCluster implements AutoCloseable {
      * @param machines those of the master and driver, and of the two workers
      * @param settings additional lines of {@code spark-defaults.conf}
      */
-    SparkCluster(Path folder, List<Machine> machines, String settings)
-            throws IOException, InterruptedException {
+    SparkCluster(Path folder, List<Machine> machines, String settings) throws IOException {
         this.machines = machines;
-        this.home = Files.createDirectories(folder);
+        this.home = install(folder, machines.getFirst().host(), settings);
         this.port = Ports.free();
+        startDaemons();
+    }
+
+    /** Creates a Spark home from Maven's jars, for a driver on a host. */
+    static Path install(Path folder, String host, String settings) throws IOException {
+        Path home = Files.createDirectories(folder);
         Path jars = Files.createDirectory(home.resolve("jars"));
         Path listed =
                 Path.of(
@@ -102,10 +102,10 @@ final class SparkCluster implements AutoCloseable {
                 spark.driver.bindAddress %1$s
                 spark.executor.extraJavaOptions %2$s
                 """
-                                .formatted(machines.getFirst().host(), QUICK_START)
+                                .formatted(host, QUICK_START)
                         + settings);
         EnginePipelines.clientOptions(home, QUICK_START);
-        startDaemons();
+        return home;
     }
 
     /** The daemons of one machine share a JVM. Each executor is still a process. */
@@ -170,7 +170,7 @@ final class SparkCluster implements AutoCloseable {
                         home.resolve("jars") + "/*" + File.pathSeparator + testClasses(),
                         Daemons.class.getName()));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.redirectOutput(log(machine).toFile());
+        builder.directory(home.toFile()).redirectOutput(log(machine).toFile());
         builder.environment().put("SPARK_LOCAL_IP", machine.host());
         builder.environment().put("SPARK_HOME", home.toString());
         // Otherwise Spark looks for its own build directories.
@@ -200,6 +200,10 @@ final class SparkCluster implements AutoCloseable {
 
     Path home() {
         return home;
+    }
+
+    List<Process> daemons() {
+        return List.copyOf(processes.values());
     }
 
     /** Returns the current executor processes. */

@@ -40,7 +40,7 @@ final class TargetSafetyIT {
                 """
                 @contract("Member.java")
                 Feature: Members
-                @herd("my-data-herd")
+                @herd("HERD")
                 Scenario: Copy members
                   @source("%s", contract="Member", LOGIN%s)
                   @sink("%s", mode="%s", LOGIN)
@@ -53,8 +53,10 @@ final class TargetSafetyIT {
                                 mode);
         tables.write(
                 "members.dsl",
-                scenario.replace(
-                        "LOGIN", "user=\"postgres\", secrets=[\"database\"], ca=\"certs/ca.pem\""));
+                scenario.replace("HERD", TradeTables.HERD)
+                        .replace(
+                                "LOGIN",
+                                "user=\"postgres\", secrets=[\"database\"], ca=\"certs/ca.pem\""));
         return tables.runi.run("run", "--scenario", "members.dsl", "--json");
     }
 

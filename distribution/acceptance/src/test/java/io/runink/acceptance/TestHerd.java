@@ -38,7 +38,13 @@ final class TestHerd {
 
     /** Defines a herd with a unique name on the shared server, with a workspace in a directory. */
     static TestHerd in(Path folder) {
-        return new TestHerd(SharedServer.in(folder), "test-" + CREATED.incrementAndGet());
+        return unique(SharedServer.in(folder));
+    }
+
+    /** Defines a herd with a name that no test JVM has used, in the home of {@code runi}. */
+    static TestHerd unique(Runi runi) {
+        return new TestHerd(
+                runi, "test-" + ProcessHandle.current().pid() + "-" + CREATED.incrementAndGet());
     }
 
     /** Defines a herd in the home of {@code runi}, for tests that need their own home or a name. */

@@ -19,7 +19,12 @@ final class Trade {
 
     /** Creates the workspace with the home of the given {@code runi}. */
     static Runi workspace(Runi runi) {
-        runi.run("herd", "init", "my-data-herd").exits(0);
+        return workspace(runi, "my-data-herd");
+    }
+
+    /** Creates the workspace with a herd that the test may change. */
+    static Runi workspace(Runi runi, String herd) {
+        runi.run("herd", "init", herd).exits(0);
         return runi;
     }
 

@@ -24,10 +24,13 @@ final class TradeTables {
             "SELECT tablename FROM pg_tables WHERE tablename LIKE 'runink\\_%'"
                     + " AND tablename <> 'runink_commits'";
 
+    /** The herd grants the database, and each test JVM has its own. */
+    static final String HERD = "tables-" + ProcessHandle.current().pid();
+
     private static final String SCENARIO =
             """
             Feature: Trades in a database
-            @herd("my-data-herd")
+            @herd("HERD")
             Scenario: Trades from table to table
               @source("SERVER/raw_trades", contract="RawTradeMessage", name="raw", LOGIN)
               @step("DecodeCDMEvents")
@@ -44,14 +47,14 @@ final class TradeTables {
 
     private TradeTables(Runi runi) {
         this.runi = runi;
-        this.herd = TestHerd.named("my-data-herd", runi);
+        this.herd = TestHerd.named(HERD, runi);
     }
 
     /** A workspace with a herd that may reach the server, and empty tables. */
     static TradeTables in(Runi runi) throws IOException, SQLException {
-        TradeTables tables = new TradeTables(Trade.workspace(runi));
+        TradeTables tables = new TradeTables(Trade.workspace(runi, HERD));
         tables.write("certs/ca.pem", tables.server.ca());
-        Path secret = runi.home().resolveSibling("secrets/my-data-herd/database");
+        Path secret = runi.home().resolveSibling("secrets/" + HERD + "/database");
         Path password = tables.write(secret.toString(), PostgresServer.PASSWORD);
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
         tables.herd.grant("hosts", "localhost:" + tables.server.port()).apply();
@@ -81,7 +84,8 @@ final class TradeTables {
     /** Compiles the scenario, with some of its text replaced: pairs of old and new. */
     Runi.Result compile(String... replaced) throws IOException {
         String text =
-                SCENARIO.replace("SERVER", server.address("").replaceFirst("/$", ""))
+                SCENARIO.replace("HERD", HERD)
+                        .replace("SERVER", server.address("").replaceFirst("/$", ""))
                         .replace(
                                 "LOGIN",
                                 "user=\"postgres\", secrets=[\"database\"], ca=\"certs/ca.pem\"");

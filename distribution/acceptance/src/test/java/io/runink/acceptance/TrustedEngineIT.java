@@ -28,16 +28,17 @@ final class TrustedEngineIT {
 
     private static final PostgresServer database = PostgresServer.shared();
     private static LakePipelines lake;
+    private static LeasedServer node;
     private static Runi runi;
     private static TestHerd herd;
 
     @BeforeAll
     static void prepare() throws IOException {
-        runi = new Runi(Files.createDirectory(temporary.resolve("workspace")));
+        node = LeasedServer.acquire();
+        runi = node.in(Files.createDirectory(temporary.resolve("workspace")));
         EnginePipelines.clientOptions(temporary, Runi.JAVA_OPTIONS);
-        DedicatedServer.start(runi);
         CheapSlices.startOnDemand(runi);
-        herd = TestHerd.named("shop", runi);
+        herd = TestHerd.unique(runi);
         lake =
                 new LakePipelines(
                         herd,
@@ -59,7 +60,7 @@ final class TrustedEngineIT {
 
     @AfterAll
     static void stop() {
-        runi.run("server", "stop");
+        node.close();
     }
 
     @Test

@@ -51,11 +51,18 @@ final class TutorialIT {
     @CsvSource({"first-connector.md, guides/plugins.md", "first-check.md, ", "first-step.md, "})
     void doesWhatItSays(String page, @Nullable String screens) throws Exception {
         Path folder = Files.createDirectory(temporary.resolve("work"));
-        ManualPage manual = new ManualPage("develop/" + page, folder, newcomer.environment());
-        if (screens == null && !Sample.LONG) {
-            // This saves a boot. The first page covers the same commands without a server.
-            manual.execute("runi server start");
+        Map<String, String> environment = new HashMap<>(newcomer.environment());
+        // The first page covers the same commands without a server.
+        try (LeasedServer server =
+                screens == null && !Sample.LONG ? LeasedServer.acquire() : null) {
+            if (server != null) {
+                environment.put("RUNINK_HOME", server.workspace().home().toString());
+            }
+            follow(new ManualPage("develop/" + page, folder, environment), screens);
         }
+    }
+
+    private static void follow(ManualPage manual, @Nullable String screens) throws Exception {
         manual.follow();
         if (screens != null) {
             Path checkout = Path.of(System.getProperty("runink.checkout"));

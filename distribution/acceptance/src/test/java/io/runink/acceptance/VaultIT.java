@@ -6,32 +6,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the vault with and without a server. */
+/** Tests the vault without a server. {@link TestHerd#secret} stores secrets through one. */
 final class VaultIT {
 
     @TempDir Path temporary;
 
-    private Runi runi = new Runi(Path.of("unset"));
-
-    @AfterEach
-    void stop() {
-        runi.run("server", "stop");
-    }
-
     @Test
     void keepsAValueFromStandardInputAndRefusesAnotherMasterKey() throws IOException {
         Path workspace = Files.createDirectory(temporary.resolve("workspace"));
-        runi = new Runi(workspace).with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
+        Runi runi =
+                new Runi(workspace).with("XDG_CONFIG_HOME", temporary.resolve("config").toString());
         InitializedHome.copyFor(runi);
         runi.given("hunter2\n").run("secrets", "put", "door").exits(0);
-        runi.run("server", "start").exits(0);
         Runi.Result second = runi.given("hunter3\n").run("secrets", "put", "door", "--json");
         assertThat(second.exits(0).json().path("version").asInt()).isEqualTo(2);
-        runi.run("server", "stop").exits(0);
 
         Path other = Files.writeString(temporary.resolve("other.key"), "A".repeat(43) + "=\n");
         Files.setPosixFilePermissions(other, PosixFilePermissions.fromString("rw-------"));

@@ -88,19 +88,24 @@ final class WaitingRunIT {
         herd(runi, "3", "6", "768");
         runi.run("compile", "--scenario", "items.dsl", "--out", "items.jar").exits(0);
         String first = start(runi);
-        await(runi, first, "running");
-        String second = start(runi);
+        String second;
+        try {
+            await(runi, first, "running");
+            second = start(runi);
 
-        JsonNode why = runi.run("why", second, "--json").exits(0).json();
+            JsonNode why = runi.run("why", second, "--json").exits(0).json();
 
-        assertThat(why.path("cause").asText()).isEqualTo("quota");
-        assertThat(why.path("reason").asText()).startsWith("herd 'narrow' is using 3 slices");
-        Matcher quota = QUOTA.matcher(why.path("change").asText());
-        assertThat(quota.find()).as("%s", why).isTrue();
-        herd(runi, quota.group(1), quota.group(2), quota.group(3));
-        await(runi, second, "running");
+            assertThat(why.path("cause").asText()).isEqualTo("quota");
+            assertThat(why.path("reason").asText()).startsWith("herd 'narrow' is using 3 slices");
+            Matcher quota = QUOTA.matcher(why.path("change").asText());
+            assertThat(quota.find()).as("%s", why).isTrue();
+            herd(runi, quota.group(1), quota.group(2), quota.group(3));
+            await(runi, second, "running");
 
-        Files.createFile(gate);
+        } finally {
+            // Otherwise, the runs would occupy the shared server.
+            Files.createFile(gate);
+        }
         await(runi, first, "completed");
         await(runi, second, "completed");
     }

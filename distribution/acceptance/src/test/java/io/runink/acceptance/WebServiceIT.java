@@ -121,14 +121,19 @@ final class WebServiceIT {
         assertThat(refused.codes()).containsExactly("RNK-CONTROL-009");
         assertThat(refused.out()).contains("rejected batch 1 (rows 1 to 1) with status 422");
         Path staged = runi.home().resolve("staged");
-        Waits.await().until(() -> isEmpty(staged));
-        assertThat(staged).isEmptyDirectory();
+        // Other tests stage rows in the same home.
+        List<String> runs =
+                herd.run("runs", "list", "--json").exits(0).json().findValuesAsText("run");
+        assertThat(runs).isNotEmpty();
+        Waits.await().until(() -> hasNoneOf(runs, staged));
+
         assertThat(asked).containsExactly("from=2026-01-01T12:00:00Z", "1 [4]", "1 [4]", "1 [4]");
     }
 
-    private static boolean isEmpty(Path folder) throws IOException {
+    private static boolean hasNoneOf(List<String> runs, Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.findAny().isEmpty();
+            return files.noneMatch(
+                    it -> runs.stream().anyMatch(it.getFileName().toString()::startsWith));
         }
     }
 }
