@@ -1,8 +1,8 @@
 package io.runink.cli.compliance;
 
-import io.runink.cli.command.PipedKey;
 import io.runink.cli.command.Session;
 import io.runink.service.compliance.ErasureService.PersonQuery;
+import io.runink.servicekit.file.PipedKey;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

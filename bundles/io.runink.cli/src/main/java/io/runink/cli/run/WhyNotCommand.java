@@ -1,12 +1,12 @@
 package io.runink.cli.run;
 
-import io.runink.cli.command.PipedKey;
 import io.runink.cli.command.Session;
 import io.runink.cli.command.StandardOptions;
 import io.runink.cli.why.RowScreen;
 import io.runink.service.provenance.RowProvenance;
 import io.runink.service.provenance.RowProvenance.MissingRowQuery;
 import io.runink.service.provenance.RowProvenance.MissingRows;
+import io.runink.servicekit.file.PipedKey;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

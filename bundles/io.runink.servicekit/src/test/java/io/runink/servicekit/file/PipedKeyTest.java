@@ -1,4 +1,4 @@
-package io.runink.cli.command;
+package io.runink.servicekit.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,6 @@
-package io.runink.cli.command;
+package io.runink.servicekit.file;
 
 import io.runink.service.ServiceError;
-import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
