@@ -2,10 +2,14 @@ package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -320,21 +324,33 @@ final class MaskApprovalIT {
             node.run("contract", "show", "lost", "--herd=masks").exits(0);
             node.run("compliance", "erasures", "--herd=masks").exits(0);
         }
+        Map<Path, Path> removed = new HashMap<>();
         for (Runi node : nodes) {
             try (Stream<Path> files = Files.list(node.home().resolve("contracts"))) {
                 for (Path file : files.toList()) {
                     if (Files.readString(file).contains("lost")) {
-                        Files.delete(file);
+                        removed.put(file, Files.move(file, root.resolve("lost-" + removed.size())));
                     }
                 }
             }
         }
-        write(second, "lost", "lost@2.0.0", "", SINK);
+        try {
+            write(second, "lost", "lost@2.0.0", "", SINK);
 
-        Runi.Result result = compile(second);
+            Runi.Result result = compile(second);
 
-        assertThat(result.err()).contains("no reachable node stores version '1.0.0'");
-        as("bob", second, remedy(result)).exits(0);
-        compile(second).exits(0);
+            assertThat(result.err()).contains("no reachable node stores version '1.0.0'");
+            as("bob", second, remedy(result)).exits(0);
+            compile(second).exits(0);
+        } finally {
+            // While a file is lost, every search for a person on this cluster is incomplete.
+            for (Map.Entry<Path, Path> file : removed.entrySet()) {
+                Files.move(file.getValue(), file.getKey(), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Waits.await()
+                .until(
+                        () -> first.run("barn", "lost", "--json").json().required("files"),
+                        JsonNode::isEmpty);
     }
 }
