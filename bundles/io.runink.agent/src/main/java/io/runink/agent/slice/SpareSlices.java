@@ -70,6 +70,18 @@ final class SpareSlices {
         return remove(it -> it.herd().equals(herd));
     }
 
+    /**
+     * Removes a slice that exited or hung before its claim, and the demand for its kind. The cause,
+     * such as a removed plugin, would end each replacement too. The next run renews the demand.
+     */
+    List<PooledSlice> failed(PooledSlice slice) {
+        List<PooledSlice> removed = remove(slice::equals);
+        if (!removed.isEmpty()) {
+            demand.remove(new Kind(slice.herd(), slice.shape()));
+        }
+        return removed;
+    }
+
     /** Removes the slices that match. */
     List<PooledSlice> remove(Predicate<PooledSlice> which) {
         List<PooledSlice> removed = new ArrayList<>();

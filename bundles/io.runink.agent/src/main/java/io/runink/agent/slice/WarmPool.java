@@ -135,8 +135,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             }
             PooledSlice slice = found.orElseGet(() -> processes.launch(shape, herd));
             // A slice for large inputs retains its own key when it serves a small one. An
-            // interrupted
-            // warm-up leaves threads behind.
+            // interrupted warm-up leaves threads behind.
             ReuseKey next = slice.warming() ? null : slice.key().or(() -> key).orElse(null);
             given.add(slice.claimed(herd, run.run(), plan.name(), next));
         }
@@ -273,7 +272,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
 
     /** Terminates a slice, or removes the cgroup of a dead one, unless a run has claimed it. */
     private synchronized void discard(PooledSlice slice) {
-        processes.terminate(spares.remove(slice::equals));
+        processes.terminate(spares.failed(slice));
         processes.terminate(idle.remove(it -> it.slice().equals(slice)));
     }
 
@@ -358,7 +357,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
             used.ifPresent(spares::measured);
             if (!warm) {
                 // It timed out or exited, so the next claim needs a cold start.
-                processes.terminate(spares.remove(slice::equals));
+                processes.terminate(spares.failed(slice));
             } else if (slice.claims() == 0) {
                 slice.park();
             }

@@ -168,6 +168,23 @@ final class WarmPoolTest {
     }
 
     @Test
+    void slicesThatEndBeforeTheirClaimAreReplacedOnlyAfterTheNextRun() throws Exception {
+        Assignment assignment = assignment(ScriptedSlice.Script.WORK);
+        bench.run(assignment);
+        parked(2);
+        bench.slices.forEach(ScriptedSlice::kill);
+        parked(0);
+
+        // The pool serves all herds in one loop, so it has had the chance to replace them.
+        take(assignment, "other").forEach(PooledSlice::close);
+        assertThat(parked(2)).extracting(LiveSlice::herd).containsOnly("other");
+        assertThat(bench.pool.slices()).noneMatch(it -> it.herd().equals("h"));
+
+        take(assignment, "h").forEach(PooledSlice::close);
+        assertThat(parked(4)).extracting(LiveSlice::herd).containsOnly("h", "other");
+    }
+
+    @Test
     void nothingWaitsForABuildThatWasReplaced() throws Exception {
         bench.install("01");
         Assignment assignment = assignment(ScriptedSlice.Script.WORK);
