@@ -61,9 +61,20 @@ final class SliceBoundsIT {
 
     @Test
     void aFunctionThatPrintsDoesNotFillTheDisk() throws IOException {
-        Runi.Result run = run(10_000, "  @step(\"Talk\", name=\"talk\")\n").exits(0);
+        String run =
+                run(10_000, "  @step(\"Talk\", name=\"talk\")\n")
+                        .exits(0)
+                        .json()
+                        .required("run")
+                        .asText();
+        String printed = runi.run("runs", "logs", run).exits(0).out();
+        // Each later erasure and search for leaks on the shared server would read these 17 MB.
+        for (Path file :
+                LiveDirectory.entries(runi.home().resolve("logs/runs/" + run)).reversed()) {
+            Files.delete(file);
+        }
 
-        assertThat(runi.run("runs", "logs", run.json().path("run").asText()).exits(0).out())
+        assertThat(printed)
                 .hasSizeLessThan(18_000_000)
                 .contains("x of 0\n", " talk | ... ", " lines omitted ...", "x of 9999\n");
         assertThat(runi.home().resolve("logs/slices.log")).content().doesNotContain("xxxxxxxx");

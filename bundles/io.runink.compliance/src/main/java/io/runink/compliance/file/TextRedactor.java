@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -45,6 +46,9 @@ public final class TextRedactor {
     private static final Pattern SEPARATOR = Pattern.compile("\\\\[nrt]|[&?#!]|\\.{2,}");
 
     private static final Pattern PERCENT = Pattern.compile("%(\\p{XDigit}{2})");
+
+    /** Each match of the two patterns above starts with one of these. Most lines have none. */
+    private static final List<String> ESCAPES = List.of("\\", "&", "?", "#", "!", "..", "%");
 
     /** The words without which the parts of a task cannot be parsed. */
     private static final Set<String> PART_SYNTAX =
@@ -123,9 +127,9 @@ public final class TextRedactor {
                     Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", -1)) {
                 int start = line.indexOf('\t', line.indexOf('\t') + 1) + 1;
                 String text = line.substring(start);
-                if (WORD.matcher(text + " " + unescaped(text))
-                        .results()
-                        .anyMatch(it -> !found(it.group(), personal).isEmpty())) {
+                if (hasWord(text, personal)
+                        || (ESCAPES.stream().anyMatch(text::contains)
+                                && hasWord(unescaped(text), personal))) {
                     masked++;
                     channel.write(
                             StandardCharsets.US_ASCII.encode("*".repeat(text.length())),
@@ -135,6 +139,19 @@ public final class TextRedactor {
             }
         }
         return masked;
+    }
+
+    private static boolean hasWord(String text, Predicate<String> personal) {
+        int start = 0;
+        for (int end = 0; end <= text.length(); end++) {
+            if (end == text.length() || !IN_WORD[text.charAt(end)]) {
+                if (end > start && !found(text.substring(start, end), personal).isEmpty()) {
+                    return true;
+                }
+                start = end + 1;
+            }
+        }
+        return false;
     }
 
     /** Separates and decodes the values in URLs, string literals and sentences. */

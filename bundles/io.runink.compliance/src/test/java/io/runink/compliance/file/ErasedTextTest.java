@@ -76,7 +76,13 @@ final class ErasedTextTest {
                         "/u?id=C100234&x=1",
                         "'x\\nanna@example.org'",
                         "failed for anna@example.org...",
-                        "not C100234!")) {
+                        "not C100234!",
+                        "is it C100234?",
+                        "#C100234",
+                        "C100234&C7",
+                        "anna%40example.org",
+                        "C7..C100234..C8",
+                        "C100234")) {
             String other = "1\ts\t100% of %24 C1002345\n";
             Path log = Files.writeString(folder.resolve("a.log"), other + "2\ts\t" + text);
             assertThat(TextRedactor.maskOutput(log, personal::contains)).as(text).isOne();
