@@ -20,6 +20,8 @@ from pathlib import Path
 from typing import NamedTuple, TypedDict
 
 INTERVAL_SECONDS = 0.2
+# Older processes are read only this often, because most of them are idle slices or servers.
+SETTLED_SECONDS = 2
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 # Between fork and exec, a child has the command line of its parent, but has used no CPU time.
 SECONDS_MIN = 0.05
@@ -61,6 +63,11 @@ class Process:
     first_seen: float
     seconds: float = 0
     kind: str = ""
+    last_read: float = 0
+
+    def due(self, now: float) -> bool:
+        young = now - self.first_seen < SETTLED_SECONDS or self.kind == COMMANDS
+        return young or now - self.last_read >= SETTLED_SECONDS
 
 
 def no_usage() -> Usage:
@@ -108,13 +115,14 @@ class Observer:
         alive = {int(it) for it in os.listdir("/proc") if it.isdigit()}
         self.foreign &= alive
         statuses = {}
-        for pid in alive - self.foreign:
+        resting = {pid for pid, it in self.processes.items() if pid in alive and not it.due(now)}
+        for pid in alive - self.foreign - resting:
             try:
                 statuses[pid] = status_of(pid)
             except (OSError, IndexError):
                 pass  # It has exited.
         for pid, process in list(self.processes.items()):
-            if pid not in statuses or statuses[pid].start != process.start:
+            if pid not in resting and (pid not in statuses or statuses[pid].start != process.start):
                 self.count(self.processes.pop(pid))
         used: defaultdict[str, float] = defaultdict(float)
         # Parents come first. Within one tick, they have the lower IDs.
@@ -134,6 +142,7 @@ class Observer:
                 process.kind = COLD_KERNELS
             used[process.owner] += status.seconds - process.seconds
             process.seconds = status.seconds
+            process.last_read = now
         for owner, seconds in used.items():
             if owner and seconds > 0:
                 self.usage["seconds"].setdefault(owner, []).append((now, round(seconds, 2)))
