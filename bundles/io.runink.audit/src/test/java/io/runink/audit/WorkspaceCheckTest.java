@@ -40,6 +40,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkspaceCheckTest {
 
@@ -175,6 +177,42 @@ final class WorkspaceCheckTest {
         assertThat(first(check(), CheckKind.TEST).status()).isEqualTo(CheckStatus.SKIPPED);
         assertThat(bench.barn.commands).isEmpty();
 
+        CheckResult result = first(check(inTemporaryHome(), "", NONE), CheckKind.TEST);
+
+        assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(result.warnings())
+                .extracting(ProblemDetail::code)
+                .containsExactly("RNK-CHECK-103");
+        assertThat(bench.runs.requests.getFirst().isolation()).isEqualTo(IsolationLevel.SANDBOX);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInterruptedCheckStartsNoFurtherTestAndReportsNoResult(boolean inARun)
+            throws IOException {
+        Node.Source source = Samples.dag("demo").nodes(Node.Source.class).findFirst().orElseThrow();
+        String input = "golden/in/" + source.name() + "." + Golden.scheme(source, root);
+        write("a.dsl", "golden", "contracts/A.java", "", input, "");
+        bench.runs.status = "cancelled";
+        bench.runs.during = () -> Thread.currentThread().interrupt();
+        EarlierContracts earlier =
+                (_, _) -> {
+                    if (!inARun) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return List.of();
+                };
+
+        try {
+            assertThatThrownBy(() -> check(inTemporaryHome(), "", earlier))
+                    .hasMessageStartingWith("RNK-GOLDEN-008");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(bench.runs.requests).hasSize(inARun ? 1 : 0);
+    }
+
+    private Services inTemporaryHome() {
         KernelInfo temporary =
                 new KernelInfo(
                         root.resolve("tmp"),
@@ -183,14 +221,7 @@ final class WorkspaceCheckTest {
                         Instant.EPOCH,
                         "9.9",
                         bench.home);
-        CheckResult result =
-                first(check(new Services(temporary, bench.services), "", NONE), CheckKind.TEST);
-
-        assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
-        assertThat(result.warnings())
-                .extracting(ProblemDetail::code)
-                .containsExactly("RNK-CHECK-103");
-        assertThat(bench.runs.requests.getFirst().isolation()).isEqualTo(IsolationLevel.SANDBOX);
+        return new Services(temporary, bench.services);
     }
 
     @Test

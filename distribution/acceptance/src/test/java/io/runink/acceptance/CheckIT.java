@@ -197,6 +197,24 @@ final class CheckIT {
     }
 
     @Test
+    void theRemedyForAChangedOutputWorksWithoutAHome() throws Exception {
+        Runi runi = new Runi(Files.createDirectory(root.resolve("clone"))).with("CI", "");
+        runi.write("contracts/country.odcs.yaml", COUNTRY);
+        runi.write("golden/report/in/lake.json", "{\"country\":\"DE\"}\n");
+        runi.write("features/report.dsl", "@herd(\"shop\")\n" + REPORT.replace("{lake}", "lake"));
+        runi.write(
+                "herd/shop.herd",
+                "id = \"shop\"\n[policy]\nisolation = \"%s\"\n"
+                        .formatted(FiveCommandsTest.level()));
+        Path expected = runi.write("golden/report/out/countries.json", "{\"country\":\"FR\"}\n");
+
+        runi.run("test", "--update", "--scenario", "features/report.dsl").exits(0);
+
+        assertThat(expected).content().contains("DE").doesNotContain("FR");
+        assertThat(runi.home()).doesNotExist();
+    }
+
+    @Test
     void onlyTheParametersOfEachNeedNoValue() throws Exception {
         Runi runi = new Runi(Files.createDirectory(root.resolve("each")));
         runi.write("contracts/country.odcs.yaml", COUNTRY);

@@ -2,6 +2,7 @@ package io.runink.audit.check;
 
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.audit.golden.GoldenError;
 import io.runink.service.ProblemDetail;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
@@ -83,16 +84,19 @@ final class Results {
         skip(kind, file, name, "it depends on a file that has errors", "correct those first");
     }
 
-    /** Runs a check of a file. If it throws problems, it has failed. */
+    /** Runs a check of a file. If it throws problems, it has failed, unless it was interrupted. */
     void attempt(CheckKind kind, String file, String name, Runnable check) {
+        GoldenError.stopIfInterrupted();
         try {
             check.run();
         } catch (RuninkException e) {
+            GoldenError.stopIfInterrupted();
             add(kind, file, name, e.problems(), List.of());
         }
     }
 
     CheckReport report() {
+        GoldenError.stopIfInterrupted();
         return CheckReport.of(
                 all.stream().sorted(Comparator.comparing(CheckResult::kind)).toList());
     }

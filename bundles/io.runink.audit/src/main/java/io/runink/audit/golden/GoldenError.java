@@ -19,7 +19,8 @@ public enum GoldenError implements ErrorCode {
     UPDATE_IN_CI("005", ExitStatus.REFUSED),
     MASK_WEAKER("006", ExitStatus.REFUSED),
     /** A warning: a query with threads may have caused a difference. */
-    THREADED_QUERY("007", ExitStatus.DONE);
+    THREADED_QUERY("007", ExitStatus.DONE),
+    INTERRUPTED("008", ExitStatus.FINDINGS);
 
     private final String number;
     private final ExitStatus exit;
@@ -27,6 +28,14 @@ public enum GoldenError implements ErrorCode {
     GoldenError(String number, ExitStatus exit) {
         this.number = number;
         this.exit = exit;
+    }
+
+    /** Ends an interrupted command, whose remaining work would fail for no fault of the user's. */
+    public static void stopIfInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw INTERRUPTED.exception(
+                    "the command was interrupted before all tests had a result", "run it again");
+        }
     }
 
     /** Warns if a comparison found differences that a query with threads can cause. */

@@ -42,7 +42,11 @@ public record GoldenRun(
                 context.kernel().temporary()
                         ? run.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, "")))
                         : run.inNewSlices();
-        return new InternalRuns(context, InternalPurpose.TEST)
-                .run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
+        try {
+            return new InternalRuns(context, InternalPurpose.TEST)
+                    .run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
+        } finally {
+            GoldenError.stopIfInterrupted();
+        }
     }
 }

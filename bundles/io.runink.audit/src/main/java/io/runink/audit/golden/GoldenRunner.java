@@ -1,7 +1,10 @@
 package io.runink.audit.golden;
 
+import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
+import io.runink.api.herd.Herd;
+import io.runink.api.herd.HerdReader;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
@@ -17,6 +20,7 @@ import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.servicekit.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,9 +100,22 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
                 .compiled();
     }
 
+    /** A temporary home has no herds, so it takes the scenario's herd from the workspace. */
+    private void registerHerd(String name) {
+        String file = "herd/" + name + ".herd";
+        Path path = context.workspace().root().resolve(file);
+        if (context.kernel().temporary() && Files.isRegularFile(path)) {
+            Herd herd =
+                    context.value(
+                            context.need(HerdReader.class).read(file, TextFile.read(path, file)));
+            context.barn().submit(new BarnCommand.PutHerd(herd));
+        }
+    }
+
     private GoldenResult run(
             GoldenCase test, DagCompiler.Compiled compiled, SortedMap<String, String> parameters) {
         DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
+        registerHerd(compiled.dag().herd());
         GoldenDirectory golden = new GoldenDirectory(test.path(), test.folder(), compiled.dag());
         try (TemporaryFolder folder = InternalRuns.scratch(context)) {
             Path scratch = folder.path();

@@ -53,9 +53,13 @@ public final class FakeRuns implements Runs {
     public @Nullable RuntimeException defect;
     public @Nullable WaitReason reason;
 
+    /** Executed by the thread that waits for a run. */
+    public Runnable during = () -> {};
+
     @Override
     public RunReport run(RunRequest request, Consumer<RunProgress> progress) {
         requests.add(request);
+        during.run();
         if (refusal != null) {
             throw new RuninkException(refusal);
         }
@@ -114,6 +118,7 @@ public final class FakeRuns implements Runs {
     @Override
     public String submit(RunRequest request, @Nullable Duration wait) {
         requests.add(request);
+        during.run();
         return "01c";
     }
 
