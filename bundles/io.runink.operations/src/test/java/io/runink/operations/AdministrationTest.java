@@ -131,6 +131,22 @@ final class AdministrationTest {
     }
 
     @Test
+    void theFirstHerdOfAHomeCanBeCreatedRemotely() throws IOException {
+        ServiceBench empty = new ServiceBench(Files.createDirectory(root.resolve("empty")));
+        Authorizer policies = bench.services.need(Authorizer.class);
+        empty.services.add(Authorizer.class, policies, () -> policies);
+        assertThat(empty.barn.image().herds()).isEmpty();
+
+        empty.services
+                .need(HerdService.class)
+                .create(
+                        Caller.remote(ADMIN, empty.context().kernel()),
+                        new HerdService.HerdName("demo"));
+
+        assertThat(empty.barn.image().herds()).containsOnlyKeys("demo");
+    }
+
+    @Test
     void anUploadIsReadOnlyAfterAuthorizationAndIsRecordedByItsDigest() throws IOException {
         HerdService herds = bench.services.need(HerdService.class);
         Path content = Files.writeString(root.resolve("upload"), "id\n");
