@@ -52,7 +52,6 @@ what = ["administrator"]
 const PROJECT = `
 sed -i "s/:5432/:$PGPORT/; s/:8099/:$MOCK_PORT/" environments/*.toml
 sed -i 's/ at="..:00"/ at="${HOUR}:00"/; s/^Feature: Nightly/@on(hook="nightly")\\n&/' features/*.dsl drafts/*.dsl
-[ -z "\${WAREHOUSE_ISOLATION-}" ] || sed -i "s/^isolation = .*/isolation = \\"$WAREHOUSE_ISOLATION\\"/" herd/*.herd
 psql -q -f db/shop.sql
 PASSWORD=warehouse-login psql -q -v env=prod -f db/warehouse.sql
 mkdir -p herds/shop/{inbox,days}

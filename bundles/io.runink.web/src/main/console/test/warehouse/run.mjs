@@ -1,6 +1,6 @@
 // Tests the console in Chromium against examples/warehouse: node run.mjs BROWSER DIRECTORY [SUITE…]
 // WarehouseIT provides the environment: runi on the PATH, the PG* variables of a PostgreSQL superuser, and
-// SIGN_IN_PROVIDER. With CONSOLE_SHOTS, screenshots are saved in that directory. WAREHOUSE_ISOLATION sets the isolation level.
+// SIGN_IN_PROVIDER. With CONSOLE_SHOTS, screenshots are saved in that directory.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";

@@ -141,7 +141,6 @@ final class UnreliableClusterIT {
                 """
                 cp -r '%1$s/db' db && cd '%1$s'
                 sed -i "s/localhost:5432/$PGHOST:$PGPORT/" environments/*.toml
-                sed -i 's/^isolation = .*/isolation = "process"/' herd/*.herd
                 sed -i 's/^@every.*/@every(1m)/; /^@golden/d' features/load-shop.dsl
                 log='@sink("postgres://{warehouse}/raw.item_log", from="items", mode="append")'
                 sed -i "/@dlq/i $log" features/load-shop.dsl

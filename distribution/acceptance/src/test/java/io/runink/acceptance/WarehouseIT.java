@@ -183,8 +183,6 @@ final class WarehouseIT {
 
     @Test
     void eachIncidentOfAWeekRaisesOneAlertThatLeadsToItsRepair() throws Exception {
-        // The other tests run the same pipelines in processes.
-        environment.put("WAREHOUSE_ISOLATION", CheapSlices.level());
         inBrowser(runi.folder().toString(), "week");
     }
 
