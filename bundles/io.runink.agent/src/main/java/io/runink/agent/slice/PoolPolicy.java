@@ -58,6 +58,11 @@ public final class PoolPolicy {
             this(wanted, nanos, wanted, nanos);
         }
 
+        /** Returns the demand for one slice less, until the next run. */
+        Demand lowered() {
+            return new Demand(Math.max(0, wanted - 1), nanos, next, since);
+        }
+
         /**
          * Returns the demand after another run.
          *

@@ -71,13 +71,14 @@ final class SpareSlices {
     }
 
     /**
-     * Removes a slice that exited or hung before its claim, and the demand for its kind. The cause,
-     * such as a removed plugin, would end each replacement too. The next run renews the demand.
+     * Removes a slice that exited or hung before its claim, and lowers the demand by one. The
+     * cause, such as a removed plugin, could end each replacement too. The next run renews the
+     * demand.
      */
     List<PooledSlice> failed(PooledSlice slice) {
         List<PooledSlice> removed = remove(slice::equals);
         if (!removed.isEmpty()) {
-            demand.remove(new Kind(slice.herd(), slice.shape()));
+            demand.computeIfPresent(new Kind(slice.herd(), slice.shape()), (_, it) -> it.lowered());
         }
         return removed;
     }

@@ -356,7 +356,7 @@ public final class WarmPool implements SlicePool, SliceMonitor, AutoCloseable {
         synchronized (this) {
             used.ifPresent(spares::measured);
             if (!warm) {
-                // It timed out or exited, so the next claim needs a cold start.
+                // It exited, hung, or found no idle CPU for its warm-up.
                 processes.terminate(spares.failed(slice));
             } else if (slice.claims() == 0) {
                 slice.park();

@@ -185,6 +185,19 @@ final class WarmPoolTest {
     }
 
     @Test
+    void theOtherParkedSlicesOutliveOneThatEnds() throws Exception {
+        Assignment assignment = assignment(ScriptedSlice.Script.WORK);
+        bench.run(assignment);
+        parked(2);
+        List.copyOf(bench.slices).getLast().kill();
+        String survivor = parked(1).getFirst().name();
+
+        take(assignment, "other").forEach(PooledSlice::close);
+
+        assertThat(parked(3)).extracting(LiveSlice::name).contains(survivor);
+    }
+
+    @Test
     void nothingWaitsForABuildThatWasReplaced() throws Exception {
         bench.install("01");
         Assignment assignment = assignment(ScriptedSlice.Script.WORK);
