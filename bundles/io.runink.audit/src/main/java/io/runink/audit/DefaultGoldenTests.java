@@ -33,8 +33,8 @@ public final class DefaultGoldenTests implements GoldenTests {
 
     @Override
     public GoldenReport test(Caller caller, GoldenRequest request) {
-        return new GoldenReport(
-                new GoldenRunner(new ServiceContext(services, caller), request).run());
+        GoldenRunner runner = new GoldenRunner(new ServiceContext(services, caller), request);
+        return new GoldenReport(GoldenError.unlessInterrupted(runner::run));
     }
 
     @Override

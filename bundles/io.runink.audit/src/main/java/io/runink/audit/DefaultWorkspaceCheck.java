@@ -1,6 +1,7 @@
 package io.runink.audit;
 
 import io.runink.audit.check.WorkspaceChecker;
+import io.runink.audit.golden.GoldenError;
 import io.runink.service.Caller;
 import io.runink.service.workspace.WorkspaceCheck;
 import io.runink.servicekit.Services;
@@ -23,7 +24,9 @@ public final class DefaultWorkspaceCheck implements WorkspaceCheck {
     @Override
     public CheckReport check(Caller caller, CheckRequest request) {
         caller.workspace().requireLocal("a workspace");
-        return new WorkspaceChecker(new ServiceContext(services, caller), request).check();
+        WorkspaceChecker checker =
+                new WorkspaceChecker(new ServiceContext(services, caller), request);
+        return GoldenError.unlessInterrupted(checker::check);
     }
 
     @Override

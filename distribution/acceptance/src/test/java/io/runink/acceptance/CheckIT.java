@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Document;
 
 /** Checks a workspace that has environments, a database source and YAML contracts. */
@@ -196,21 +198,39 @@ final class CheckIT {
         assertThat(root.resolve("config")).as("no master key is created").doesNotExist();
     }
 
-    @Test
-    void theRemedyForAChangedOutputWorksWithoutAHome() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"'', DE", "FR, FR"})
+    void theRemedyForAChangedOutputWorksWithoutAHome(String ofEnvironment, String country)
+            throws Exception {
         Runi runi = new Runi(Files.createDirectory(root.resolve("clone"))).with("CI", "");
         runi.write("contracts/country.odcs.yaml", COUNTRY);
-        runi.write("golden/report/in/lake.json", "{\"country\":\"DE\"}\n");
-        runi.write("features/report.dsl", "@herd(\"shop\")\n" + REPORT.replace("{lake}", "lake"));
+        runi.write(
+                "features/report.dsl",
+                """
+                @herd("shop")
+                @contract("contracts/country.odcs.yaml")
+                @golden("golden")
+                @parameter("country", type="string", default="DE")
+                Scenario: Report
+                  @source("csv://all.csv", contract="Country", name="all")
+                  @step("filter", "country == {country}")
+                  @sink("csv://selected.csv", name="selected")
+                """);
         runi.write(
                 "herd/shop.herd",
                 "id = \"shop\"\n[policy]\nisolation = \"%s\"\n"
                         .formatted(FiveCommandsTest.level()));
-        Path expected = runi.write("golden/report/out/countries.json", "{\"country\":\"FR\"}\n");
+        if (!ofEnvironment.isEmpty()) {
+            runi.write(
+                    "environments/dev.toml",
+                    "herd = \"shop\"\n[parameters]\ncountry = \"%s\"\n".formatted(ofEnvironment));
+        }
+        runi.write("golden/in/all.csv", "country\nDE\nFR\n");
+        Path expected = runi.write("golden/out/selected.json", "");
 
         runi.run("test", "--update", "--scenario", "features/report.dsl").exits(0);
 
-        assertThat(expected).content().contains("DE").doesNotContain("FR");
+        assertThat(expected).hasContent("{\"country\":\"%s\"}".formatted(country));
         assertThat(runi.home()).doesNotExist();
     }
 

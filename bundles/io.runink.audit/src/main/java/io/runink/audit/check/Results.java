@@ -96,7 +96,6 @@ final class Results {
     }
 
     CheckReport report() {
-        GoldenError.stopIfInterrupted();
         return CheckReport.of(
                 all.stream().sorted(Comparator.comparing(CheckResult::kind)).toList());
     }

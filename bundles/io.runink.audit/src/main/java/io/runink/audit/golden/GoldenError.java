@@ -9,6 +9,7 @@ import io.runink.service.Caller;
 import io.runink.service.golden.GoldenResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Error codes for golden tests, explained in {@code docs/errors/golden.md}. */
 public enum GoldenError implements ErrorCode {
@@ -28,6 +29,15 @@ public enum GoldenError implements ErrorCode {
     GoldenError(String number, ExitStatus exit) {
         this.number = number;
         this.exit = exit;
+    }
+
+    /** Returns the result of work, or reports its interruption instead of the failure it caused. */
+    public static <T> T unlessInterrupted(Supplier<T> work) {
+        try {
+            return work.get();
+        } finally {
+            stopIfInterrupted();
+        }
     }
 
     /** Ends an interrupted command, whose remaining work would fail for no fault of the user's. */

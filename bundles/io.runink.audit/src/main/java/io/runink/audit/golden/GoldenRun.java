@@ -42,11 +42,8 @@ public record GoldenRun(
                 context.kernel().temporary()
                         ? run.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, "")))
                         : run.inNewSlices();
-        try {
-            return new InternalRuns(context, InternalPurpose.TEST)
-                    .run(partition.isEmpty() ? run.sampled() : run.partitioned(partition));
-        } finally {
-            GoldenError.stopIfInterrupted();
-        }
+        RunRequest request = partition.isEmpty() ? run.sampled() : run.partitioned(partition);
+        return GoldenError.unlessInterrupted(
+                () -> new InternalRuns(context, InternalPurpose.TEST).run(request));
     }
 }

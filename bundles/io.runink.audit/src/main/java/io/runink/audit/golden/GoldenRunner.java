@@ -100,11 +100,15 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
                 .compiled();
     }
 
-    /** A temporary home has no herds, so it takes the scenario's herd from the workspace. */
+    /**
+     * A temporary home has only the herd of an environment, and reads others from the workspace.
+     */
     private void registerHerd(String name) {
         String file = "herd/" + name + ".herd";
         Path path = context.workspace().root().resolve(file);
-        if (context.kernel().temporary() && Files.isRegularFile(path)) {
+        if (context.kernel().temporary()
+                && !context.barn().image().herds().containsKey(name)
+                && Files.isRegularFile(path)) {
             Herd herd =
                     context.value(
                             context.need(HerdReader.class).read(file, TextFile.read(path, file)));

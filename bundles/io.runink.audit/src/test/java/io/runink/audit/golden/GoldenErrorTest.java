@@ -1,6 +1,7 @@
 package io.runink.audit.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.error.Problem;
@@ -10,6 +11,7 @@ import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +19,22 @@ final class GoldenErrorTest {
 
     private static GoldenResult result(GoldenResult.GoldenStatus status) {
         return new GoldenResult("orders", "golden", status, List.of(), null);
+    }
+
+    @Test
+    void anInterruptionIsReportedInsteadOfTheFailureThatItCauses() {
+        Supplier<String> compilation =
+                () -> {
+                    Thread.currentThread().interrupt();
+                    throw new IllegalStateException("the compiler's jar was closed");
+                };
+
+        try {
+            assertThatThrownBy(() -> GoldenError.unlessInterrupted(compilation))
+                    .hasMessageStartingWith("RNK-GOLDEN-008");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
     }
 
     @Test
