@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import NamedTuple, TypedDict
 
 INTERVAL_SECONDS = 0.2
-# Older processes are read only this often, because most of them are idle slices or servers.
+# Most processes are idle slices and their sandboxes. They are read only this often.
 SETTLED_SECONDS = 2
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 # Between fork and exec, a child has the command line of its parent, but has used no CPU time.
@@ -64,10 +64,11 @@ class Process:
     seconds: float = 0
     kind: str = ""
     last_read: float = 0
+    idle: bool = False
 
     def due(self, now: float) -> bool:
-        young = now - self.first_seen < SETTLED_SECONDS or self.kind == COMMANDS
-        return young or now - self.last_read >= SETTLED_SECONDS
+        settled = self.idle and now - self.first_seen >= SETTLED_SECONDS
+        return not settled or now - self.last_read >= SETTLED_SECONDS
 
 
 def no_usage() -> Usage:
@@ -141,6 +142,7 @@ class Observer:
             if process.kind == COMMANDS and has_booted(pid):
                 process.kind = COLD_KERNELS
             used[process.owner] += status.seconds - process.seconds
+            process.idle = status.seconds == process.seconds
             process.seconds = status.seconds
             process.last_read = now
         for owner, seconds in used.items():
