@@ -7,6 +7,7 @@ import io.runink.agent.AgentFixture;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
+import io.runink.api.plan.SlicePlan;
 import io.runink.api.slice.LiveSlice;
 import io.runink.api.slice.LiveSlice.State;
 import io.runink.api.slice.SliceMessage;
@@ -64,11 +65,13 @@ final class WarmPoolTest {
     }
 
     private List<PooledSlice> take(Assignment assignment, String herd) {
+        return take(assignment, herd, assignment.plan().slices());
+    }
+
+    private List<PooledSlice> take(Assignment assignment, String herd, List<SlicePlan> slices) {
         Assignment next = of(assignment, herd);
         return bench.pool.take(
-                next.plan().slices().stream()
-                        .map(it -> new SliceRequest(it, "", Map.of()))
-                        .toList(),
+                slices.stream().map(it -> new SliceRequest(it, "", Map.of())).toList(),
                 SliceDemand.of(
                         next,
                         bench.record("r2"),
@@ -185,11 +188,16 @@ final class WarmPoolTest {
     }
 
     @Test
-    void theOtherParkedSlicesOutliveOneThatEnds() throws Exception {
+    void aParkedSliceOutlivesAnotherOfItsKind() throws Exception {
         Assignment assignment = assignment(ScriptedSlice.Script.WORK);
-        bench.run(assignment);
+        SlicePlan source = assignment.plan().slices().getFirst();
+        take(assignment, "h", List.of(source, source)).forEach(PooledSlice::close);
         parked(2);
-        List.copyOf(bench.slices).getLast().kill();
+        List.copyOf(bench.slices).stream()
+                .filter(it -> !it.exit().isDone())
+                .toList()
+                .getLast()
+                .kill();
         String survivor = parked(1).getFirst().name();
 
         take(assignment, "other").forEach(PooledSlice::close);

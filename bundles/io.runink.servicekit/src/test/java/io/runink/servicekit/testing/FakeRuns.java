@@ -118,7 +118,6 @@ public final class FakeRuns implements Runs {
     @Override
     public String submit(RunRequest request, @Nullable Duration wait) {
         requests.add(request);
-        during.run();
         return "01c";
     }
 
