@@ -30,8 +30,8 @@ FAULT = re.compile(r"\d+ failed \||\d+ rows lost|: (different|rejected).*")
 PROBES = {
     "postgresql": "ls /usr/lib/postgresql/*/bin/initdb && command -v psql",
     "chromium": 'test -x "${CHROMIUM:-/usr/bin/chromium}"',
-    "playwright": "ls ../../bundles/io.runink.web/src/main/console/node_modules/playwright-core",
-    "spark.classpath": "ls ../../bundles/io.runink.engine.spark/target/spark.classpath",
+    "playwright": "ls ../../bundles/adapters/io.runink.web/src/main/console/node_modules/playwright-core",
+    "spark.classpath": "ls ../../bundles/execution/io.runink.engine.spark/target/spark.classpath",
     "release": "ls ../packages/target/release/SHA256SUMS",
     "root": 'test "$(id -u)" = 0',
     "RESTATE": 'test -n "$RESTATE"',

@@ -5,6 +5,7 @@
     <groupId>io.runink</groupId>
     <artifactId>runink-bundles</artifactId>
     <version>1.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>io.runink.observe</artifactId>
   <name>Runink observe: metrics and logs</name>

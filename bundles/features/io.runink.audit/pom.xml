@@ -5,6 +5,7 @@
     <groupId>io.runink</groupId>
     <artifactId>runink-bundles</artifactId>
     <version>1.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>io.runink.audit</artifactId>
   <name>Runink audit: scenario, contract and data held against each other</name>

@@ -99,7 +99,7 @@
       <destName>io.runink.tck-${project.version}.pom</destName>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/bundles/io.runink.arrow/pom.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/bundles/libraries/io.runink.arrow/pom.xml</source>
       <outputDirectory>maven/io/runink/io.runink.arrow/${project.version}</outputDirectory>
       <destName>io.runink.arrow-${project.version}.pom</destName>
     </file>

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { anchor, CONTENTS, errorEntry, fileOf, resolve } from "../../src/manual/links";
 
-const CHECKOUT = new URL("../../../../../../../", import.meta.url);
+const CHECKOUT = new URL("../../../../../../../../", import.meta.url);
 
 it("links between pages stay in the console", () => {
   expect(resolve("docs/guides/sql.md", "../reference/cli.md#held-runs")).toBe("#/manual/reference/cli?section=held-runs");

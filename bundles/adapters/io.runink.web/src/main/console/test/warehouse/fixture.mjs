@@ -11,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
-const CHECKOUT = fileURLToPath(new URL("../../../../../../..", import.meta.url));
+const CHECKOUT = fileURLToPath(new URL("../../../../../../../..", import.meta.url));
 /** Long enough for a load and the run that it triggers on two busy cores. */
 const TIMEOUT = 600_000;
 

@@ -176,7 +176,7 @@ final class ApiIT {
     void aGeneratedTypeScriptClientSubmitsFollowsAndListsRuns() throws Exception {
         Path console =
                 Path.of(System.getProperty("runink.checkout"))
-                        .resolve("bundles/io.runink.web/src/main/console");
+                        .resolve("bundles/adapters/io.runink.web/src/main/console");
         Path modules = console.resolve("node_modules");
         assumeTrue(
                 Boolean.getBoolean("runink.browser") || Files.exists(modules),

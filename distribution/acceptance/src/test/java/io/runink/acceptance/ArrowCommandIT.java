@@ -16,7 +16,7 @@ final class ArrowCommandIT {
     /** Implements Arrow in plain Python; keeps IDs not divisible by 3, and marks words. */
     private static final Path SCRIPT =
             Path.of(Objects.requireNonNull(System.getProperty("runink.checkout")))
-                    .resolve("bundles/io.runink.slice/src/test/resources/io/runink/slice")
+                    .resolve("bundles/execution/io.runink.slice/src/test/resources/io/runink/slice")
                     .resolve("arrow_command.py");
 
     private static final String CONTRACT =

@@ -42,7 +42,7 @@ final class SignInProvider implements AutoCloseable {
 
     /** Returns the directory of the provider, installing it if necessary. */
     static Path installed(Path checkout) throws IOException, InterruptedException {
-        Path module = checkout.resolve("bundles/io.runink.signin");
+        Path module = checkout.resolve("bundles/control/io.runink.signin");
         Path folder = Files.createDirectories(module.resolve("target/provider"));
         for (String name : List.of("package.json", "package-lock.json", "provider.mjs")) {
             Files.copy(

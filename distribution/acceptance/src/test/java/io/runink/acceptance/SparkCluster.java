@@ -87,7 +87,7 @@ final class SparkCluster implements AutoCloseable {
         Path listed =
                 Path.of(
                         System.getProperty("runink.checkout"),
-                        "bundles/io.runink.engine.spark/target/spark.classpath");
+                        "bundles/execution/io.runink.engine.spark/target/spark.classpath");
         for (String jar : Files.readString(listed).strip().split(File.pathSeparator, -1)) {
             Path file = Path.of(jar);
             if (file.toString().endsWith(".jar") && !jar.contains("io.runink")) {

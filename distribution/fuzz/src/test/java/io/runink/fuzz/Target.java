@@ -7,15 +7,15 @@ import java.util.Locale;
 /** A module's test class with a {@code fuzzerTestOneInput} method. */
 enum Target {
     SCENARIO(
-            "bundles/io.runink.authoring",
+            "bundles/language/io.runink.authoring",
             "io.runink.authoring.scenario.parser.ScenarioFuzz",
             "golden/scenario"),
-    CEL("bundles/io.runink.cel", "io.runink.cel.CelFuzz", ""),
+    CEL("bundles/libraries/io.runink.cel", "io.runink.cel.CelFuzz", ""),
     PATTERN(
             "contract-plugins/io.runink.contract.value",
             "io.runink.contract.value.PatternFuzz",
             ""),
-    JSON("bundles/io.runink.json", "io.runink.json.JsonFuzz", ""),
+    JSON("bundles/libraries/io.runink.json", "io.runink.json.JsonFuzz", ""),
     JSON_ROWS("connectors/io.runink.connector.file", "io.runink.connector.file.JsonRowsFuzz", ""),
     CSV_ROWS("connectors/io.runink.connector.file", "io.runink.connector.file.CsvRowsFuzz", "");
 

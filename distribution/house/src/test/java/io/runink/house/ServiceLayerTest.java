@@ -168,7 +168,7 @@ final class ServiceLayerTest {
 
     @Test
     void theCommandLineStaysSmall() throws IOException {
-        Path cli = House.checkout().resolve("bundles/io.runink.cli");
+        Path cli = House.checkout().resolve("bundles/adapters/io.runink.cli");
         int lines = 0;
         for (Path source : House.sources()) {
             lines += source.startsWith(cli) ? Files.readAllLines(source).size() : 0;

@@ -36,7 +36,7 @@ final class ApplyCommandTest {
     @ValueSource(strings = {"github-actions.yml", "gitlab-ci.yml"})
     void theCommandsOfACiExampleAreValid(String example) throws IOException {
         List<List<String>> commands =
-                Files.readAllLines(Path.of("../../examples", example)).stream()
+                Files.readAllLines(Path.of("../../../examples", example)).stream()
                         .filter(it -> it.matches(" +(- )?runi .*"))
                         .map(it -> it.replaceFirst(".*?runi ", "").replaceFirst(" [|>] .*", ""))
                         .map(it -> it.replaceAll("\\$\\{ACCEPT:\\+(.*)}", "$1"))
@@ -66,7 +66,7 @@ final class ApplyCommandTest {
         assertThat(parsed).containsExactly("check", "plan", "apply");
         assertThat(commands.getFirst()).contains("--since");
         assertThat(commands.subList(1, 3)).allMatch(it -> it.contains("--prune"));
-        assertThat(Path.of("../../examples", example))
+        assertThat(Path.of("../../../examples", example))
                 .content()
                 .containsPattern("(?s)git ls-remote .*runi apply");
     }

@@ -30,7 +30,7 @@ final class PythonStepIT {
             Path.of(Objects.requireNonNull(System.getProperty("runink.checkout")));
 
     private static final Path SCRIPT =
-            CHECKOUT.resolve("bundles/io.runink.agent/src/main/resources")
+            CHECKOUT.resolve("bundles/execution/io.runink.agent/src/main/resources")
                     .resolve("io/runink/agent/command/runink_step.py");
 
     private static final Contract VISIT = contract("Visit", "email string", "visits int64");

@@ -54,7 +54,7 @@ final class ProgramBench implements RowBatch, Secrets, SourceColumns {
     /** Returns the command line that the compiler generates for a Python function. */
     static String[] python(String file, String function) {
         Path script =
-                Path.of("../../bundles/io.runink.agent/src/main/resources")
+                Path.of("../../bundles/execution/io.runink.agent/src/main/resources")
                         .resolve("io/runink/agent/command/runink_call.py");
         return new String[] {
             "/usr/bin/python3", "-B", script.toAbsolutePath().toString(), file, function

@@ -19,7 +19,7 @@ final class SliceJvmTest {
         String script =
                 Files.readString(
                         Path.of(
-                                System.getProperty("runink.checkout", "../.."),
+                                System.getProperty("runink.checkout", "../../.."),
                                 "distribution/assembly/src/main/bin/train-slices"));
         List<String> command =
                 SliceJvm.of(Resources.STANDARD, List.of(), SliceJvm.Pace.QUICK, true, false);

@@ -147,7 +147,7 @@ final class ScenarioParserTest {
 
     @Test
     void examplesOfTheManualAreRead() throws IOException {
-        String manual = Files.readString(Path.of("../../docs/guides/scenarios.md"));
+        String manual = Files.readString(Path.of("../../../docs/guides/scenarios.md"));
         List<String> examples =
                 Pattern.compile("```gherkin\n(.*?)```", Pattern.DOTALL)
                         .matcher(manual)

@@ -85,7 +85,7 @@ final class ScenarioFormatterTest {
 
     @Test
     void examplesKeepTheirMeaning() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("../../examples"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../../examples"))) {
             List<Path> scenarios = files.filter(it -> it.toString().endsWith(".dsl")).toList();
             assertThat(scenarios).isNotEmpty();
             for (Path scenario : scenarios) {
