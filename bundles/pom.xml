@@ -49,8 +49,13 @@
     <module>services/io.runink.servicekit</module>
     <module>features/io.runink.audit</module>
     <module>features/io.runink.compliance</module>
+    <module>features/io.runink.consumers</module>
+    <module>features/io.runink.dbt</module>
+    <module>features/io.runink.delivery</module>
     <module>features/io.runink.provenance</module>
     <module>features/io.runink.quarantine</module>
+    <module>features/io.runink.refresh</module>
+    <module>features/io.runink.scaffold</module>
     <module>adapters/io.runink.cli</module>
     <module>adapters/io.runink.shell</module>
     <module>adapters/io.runink.web</module>

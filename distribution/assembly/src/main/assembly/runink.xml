@@ -141,6 +141,11 @@
         <include>io.runink:io.runink.relational</include>
         <include>io.runink:io.runink.registry</include>
         <include>io.runink:io.runink.preview</include>
+        <include>io.runink:io.runink.consumers</include>
+        <include>io.runink:io.runink.dbt</include>
+        <include>io.runink:io.runink.delivery</include>
+        <include>io.runink:io.runink.refresh</include>
+        <include>io.runink:io.runink.scaffold</include>
         <include>io.runink:io.runink.quarantine</include>
         <include>io.runink:io.runink.provenance</include>
         <include>io.runink:io.runink.compliance</include>

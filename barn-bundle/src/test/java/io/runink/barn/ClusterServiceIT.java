@@ -90,7 +90,7 @@ final class ClusterServiceIT {
     }
 
     @Test
-    void aStandaloneHomeHasNoReplicatedFiles() {
+    void aStandaloneHomeHasNoErasureStore() {
         ClusterService alone = service(false);
         KernelInfo kernel = new KernelInfo(home, home, false, Instant.EPOCH, "test");
         ServiceLookup none =

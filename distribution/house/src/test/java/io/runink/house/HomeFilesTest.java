@@ -1,5 +1,9 @@
 package io.runink.house;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,23 +35,18 @@ final class HomeFilesTest {
         assertThat(found).containsExactlyInAnyOrder("ServerLog.java", "RowIndex.java");
     }
 
+    /** The Barn's module provides the replica. */
     @Test
-    void servicesThatOnlyReadAndWriteFilesDoNotAskWhetherTheyAreReplicated() {
+    void onlyHomeStoreAndItsImplementationsAskWhetherFilesAreReplicated() {
         noClasses()
                 .that()
-                .resideInAnyPackage(
-                        "io.runink.servicekit..",
-                        "io.runink.audit..",
-                        "io.runink.preview..",
-                        "io.runink.provenance..",
-                        "io.runink.quarantine..",
-                        "io.runink.operations.run..",
-                        "io.runink.operations.state..",
-                        "io.runink.lineage.catalog..")
+                .resideOutsideOfPackage("io.runink.barn..")
                 .and()
-                .doNotHaveSimpleName("HomeStore")
+                .areNotAssignableTo("io.runink.support.home.HomeStore")
                 .should()
-                .callMethod("io.runink.api.node.HomeReplica", "active")
+                .accessTargetWhere(
+                        target(name("active"))
+                                .and(target(owner(assignableTo("io.runink.api.node.HomeReplica")))))
                 .check(House.all());
     }
 }

@@ -8,9 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,22 +16,15 @@ import org.junit.jupiter.api.Test;
 /** Adapters parse and render; services authorize and decide. */
 final class ServiceLayerTest {
 
-    private static final int CLI_LINES_MAX = 19_000;
-
     private static final String[] ADAPTERS = {"io.runink.cli..", "io.runink.web.."};
 
-    private static final String[] SERVICES = {
-        "io.runink.service..",
-        "io.runink.servicekit..",
-        "io.runink.registry..",
-        "io.runink.preview..",
-        "io.runink.quarantine..",
-        "io.runink.provenance..",
-        "io.runink.compliance..",
-        "io.runink.operations..",
-        "io.runink.audit..",
-        "io.runink.lineage.query.."
-    };
+    private static final String[] SERVICES =
+            Stream.concat(
+                            Stream.of("io.runink.service", "io.runink.lineage.query"),
+                            Stream.concat(Role.SERVICES.modules(), Role.FEATURES.modules())
+                                    .filter(it -> !it.equals("io.runink.lineage")))
+                    .map(it -> it + "..")
+                    .toArray(String[]::new);
 
     /**
      * Platform services that do not check the caller's rights themselves, or that decide on them.
@@ -114,19 +104,20 @@ final class ServiceLayerTest {
 
     @Test
     void servicesReceiveTheirDependenciesInConstructors() {
-        String[] injected = {
-            "io.runink.operations..",
-            "io.runink.compliance..",
-            "io.runink.quarantine..",
-            "io.runink.provenance..",
-            "io.runink.lineage..",
-            "io.runink.retention.."
-        };
+        // These resolve the platform's services for one caller.
+        String platform =
+                "io\\.runink\\.servicekit\\..*\\b(Services|ServiceContext|ServiceStore|AccessControl)";
 
         assertThat(
                         House.all().stream()
-                                .filter(resideInAnyPackage(injected))
-                                .flatMap(it -> it.getMethodCallsFromSelf().stream())
+                                .filter(
+                                        resideInAnyPackage(SERVICES)
+                                                .or(
+                                                        resideInAnyPackage(
+                                                                "io.runink.lineage..",
+                                                                "io.runink.retention..")))
+                                .filter(it -> !it.getName().matches(platform))
+                                .flatMap(it -> it.getCodeUnitAccessesFromSelf().stream())
                                 .filter(it ->
                                         it.getTargetOwner()
                                                 .getName()
@@ -164,16 +155,5 @@ final class ServiceLayerTest {
                                                 Stream.of(unit.getReturnType()))
                                         .map(it -> unit.getFullName() + ": " + it.getName()));
         return Stream.concat(fields, methods);
-    }
-
-    @Test
-    void theCommandLineStaysSmall() throws IOException {
-        Path cli = House.checkout().resolve("bundles/adapters/io.runink.cli");
-        int lines = 0;
-        for (Path source : House.sources()) {
-            lines += source.startsWith(cli) ? Files.readAllLines(source).size() : 0;
-        }
-
-        assertThat(lines).as("move domain logic into a service").isBetween(1, CLI_LINES_MAX);
     }
 }

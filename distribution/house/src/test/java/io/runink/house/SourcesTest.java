@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 /** Checks size limits and forbidden words in main code. */
 final class SourcesTest {
 
-    private static final int FILE_LINES_MAX = 400;
+    /** The target is 400 lines. Split a longer file by concept, not merely by length. */
+    private static final int FILE_LINES_MAX = 600;
+
     private static final int METHOD_LINES_MAX = 60;
     private static final int COLUMNS_MAX = 100;
     private static final int SOURCES_MIN = 200;

@@ -1,6 +1,7 @@
 package io.runink.api.command;
 
 /** Executes commands inside a running kernel. Implemented by the CLI module. */
+@Callback
 public interface CommandLine {
 
     /**

@@ -2,8 +2,10 @@ package io.runink.api.command;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the services of a kernel, which start in any order and only when they are first used. */
+@Callback
 public interface ServiceLookup {
 
     /**
@@ -16,5 +18,10 @@ public interface ServiceLookup {
     /** Returns whether this is the portable client, which has no Barn and executes no runs. */
     default boolean client() {
         return false;
+    }
+
+    /** Like {@link #await(Class, Duration)}, for one of several services of a type. */
+    default <T> Optional<T> await(Class<T> type, Predicate<T> wanted, Duration timeout) {
+        return await(type, timeout).filter(wanted);
     }
 }

@@ -1,5 +1,6 @@
 package io.runink.api.dag;
 
+import io.runink.api.command.Callback;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Binds the query of an {@code sql} step to empty tables. Binding evaluates constant expressions in
  * native code, so the compiler receives the result instead of computing it.
  */
+@Callback
 public interface QueryAnalyzer {
 
     /**

@@ -1,9 +1,11 @@
 package io.runink.api.lineage;
 
+import io.runink.api.command.Callback;
 import io.runink.api.dag.Dag;
 import java.util.Map;
 
 /** A listener for recorded pipelines, so that catalogs can list them before they run. */
+@Callback
 public interface PipelineEvents {
 
     /**

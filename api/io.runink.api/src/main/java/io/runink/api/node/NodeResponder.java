@@ -1,8 +1,10 @@
 package io.runink.api.node;
 
+import io.runink.api.command.Callback;
 import java.io.IOException;
 
 /** Handles requests from the nodes of the cluster, which include its workers. */
+@Callback
 public interface NodeResponder {
 
     /** Returns the topic, a unique lowercase name. */

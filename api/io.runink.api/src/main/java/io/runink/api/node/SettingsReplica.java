@@ -1,8 +1,10 @@
 package io.runink.api.node;
 
+import io.runink.api.command.Callback;
 import java.util.Map;
 
 /** Applies the shared settings of a cluster to this home. */
+@Callback
 public interface SettingsReplica {
 
     /**

@@ -1,11 +1,13 @@
 package io.runink.api.plugin;
 
+import io.runink.api.command.Callback;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The kernel's service for installed plugins. Every result is a snapshot. */
+@Callback
 public interface Plugins {
 
     /** Returns how to obtain the connector for a scheme, if it is an optional plugin. */

@@ -2,7 +2,6 @@ package io.runink.service.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.runink.api.dag.Dag;
-import io.runink.api.engine.Engine;
 import io.runink.api.run.RunReport;
 import io.runink.service.Caller;
 import io.runink.service.Revised;
@@ -12,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the distributed engines, such as Spark clusters, of a node or cluster. */
-public interface EngineService {
+public interface EngineService extends EngineLookup {
 
     /** An engine or, if {@code node} is not null, that node's definition of it. */
     record EngineName(String name, @Nullable String node) {
@@ -97,9 +96,6 @@ public interface EngineService {
     EngineDetail put(Caller caller, PutEngine request);
 
     RemovedEngine remove(Caller caller, EngineName request);
-
-    /** Returns an engine for planning. The planner checks whether the herd may use it. */
-    Engine resolve(Caller caller, EngineName request);
 
     /** Suggests an engine for a pipeline that is too large for this node. */
     EngineSuggestion suggest(Caller caller, Workload request);

@@ -3,17 +3,14 @@ package io.runink.service.golden;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.runink.api.audit.Auditor;
 import io.runink.api.contract.Contract;
-import io.runink.api.dag.Dag;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.OneOf;
 import io.runink.service.ProblemDetail;
 import io.runink.service.registry.CompilationRequest;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +27,6 @@ public interface GoldenTests {
     /** Returns the latest outcome of each test of a DAG. The calling service must authorize. */
     GoldenHistory history(Caller caller, TestedDag request);
 
-    /** Returns the URIs that make a DAG write JSON files into a temporary directory. */
-    OutputUris outputs(Caller caller, OutputFolder request);
-
     /** Returns the columns by which rows are matched: the key, or the first uniqueness rule. */
     static List<String> key(Contract contract) {
         return !contract.key().isEmpty()
@@ -43,9 +37,6 @@ public interface GoldenTests {
                         .map(it -> it.columns())
                         .orElse(List.of());
     }
-
-    /** Compares two sets of files that were written to {@link #outputs}. */
-    GoldenResult compare(Caller caller, OutputComparison request);
 
     /**
      * The tests to run.
@@ -93,16 +84,4 @@ public interface GoldenTests {
             Instant at, String golden, @OneOf(GoldenResult.GoldenStatus.class) String status) {}
 
     record GoldenHistory(List<GoldenOutcome> tests) {}
-
-    record OutputFolder(Dag dag, Path folder) {}
-
-    record OutputUris(Map<String, String> uris) {}
-
-    /**
-     * Two outputs of a DAG.
-     *
-     * @param label becomes the directory of the result
-     * @param golden has the expected files in its subdirectory {@code out}
-     */
-    record OutputComparison(Dag dag, String scenario, String label, Path golden, Path actual) {}
 }

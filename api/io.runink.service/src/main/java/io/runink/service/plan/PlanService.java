@@ -6,7 +6,6 @@ import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.registry.DagRegistry;
 import java.util.List;
-import java.util.Set;
 
 /** Compiles a workspace on the client, and compares it with the deployments on the server. */
 public interface PlanService {
@@ -31,9 +30,6 @@ public interface PlanService {
     /** Admits a stored DAG again, for a rollback. */
     DagRegistry.AdmittedDag readmit(Caller caller, Readmission request);
 
-    /** Admits the deployments that use other datasets in a herd's next environment. */
-    DagRegistry.AdmittedDag admitEnvironment(Caller caller, NextEnvironment request);
-
     /**
      * The project to compile.
      *
@@ -53,11 +49,6 @@ public interface PlanService {
 
     /** A {@link PlanRequest} whose bundle is a JSON file. */
     record PlanUpload(InputFile file, boolean tried, boolean propose, boolean prune) {}
-
-    /**
-     * A herd with its next environment, and the deployments that are replaced or removed with it.
-     */
-    record NextEnvironment(Herd herd, Set<String> replaced) {}
 
     /** A DAG with its destination, the herd that it will have, and the accepted findings. */
     record Readmission(Herd herd, DagRegistry.AdmissionRequest admission, List<String> accepted) {}

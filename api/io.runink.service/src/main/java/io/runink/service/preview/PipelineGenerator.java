@@ -6,7 +6,6 @@ import io.runink.api.contract.ContractFormats;
 import io.runink.service.Caller;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes contracts and scenarios for datasets into a local workspace. Existing files are kept. */
@@ -151,29 +150,6 @@ public interface PipelineGenerator {
 
     /** Writes one contract file and one scenario for the tables of a database. */
     GeneratedReplication replication(Caller caller, Replication replication);
-
-    /**
-     * A directory that may contain a dbt project.
-     *
-     * @param options the directory as the source, and optionally the database as the target
-     * @param variables the caller's environment variables, which locate and complete its profile
-     */
-    record ProjectGeneration(Replication options, Map<String, String> variables) {
-        @Override
-        public String toString() {
-            return "ProjectGeneration[" + options.source().uri() + "]";
-        }
-    }
-
-    /**
-     * The files that run a dbt project.
-     *
-     * @param next the commands that remain to be run, in order
-     */
-    record GeneratedProject(@JsonUnwrapped GeneratedFiles files, List<String> next) {}
-
-    /** Writes the files for a dbt project, and a herd if none exists; empty for anything else. */
-    Optional<GeneratedProject> project(Caller caller, ProjectGeneration generation);
 
     MissingHerd missingHerd(Caller caller);
 

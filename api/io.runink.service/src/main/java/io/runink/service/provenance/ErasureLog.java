@@ -1,5 +1,6 @@
 package io.runink.service.provenance;
 
+import io.runink.service.cluster.RestoreListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
  * It does not authorize, so only other services may use it. In a cluster, readers must synchronize
  * the home first.
  */
-public interface ErasureLog {
+public interface ErasureLog extends RestoreListener {
 
     /** Returns all erasures, oldest first. */
     List<Erasure> all();
@@ -19,17 +20,6 @@ public interface ErasureLog {
 
     /** Stores an erasure, replacing its previous state, and returns it. */
     Erasure save(Erasure erasure);
-
-    /**
-     * Completes a restore: copies the erasures that the backup lacks, and their suppressed keys,
-     * from the files that were replaced. Idempotent.
-     *
-     * @return the IDs of those that must be repeated
-     */
-    List<String> recover();
-
-    /** Makes runs fail until {@link #recover}, because a restore may be killed before that. */
-    void beginRestore();
 
     /** Deletes the record of an erasure, if there is one. */
     void remove(String id);

@@ -2,7 +2,6 @@ package io.runink.service.refresh;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.runink.api.error.ExitStatus;
-import io.runink.api.workflow.Workflow;
 import io.runink.service.Caller;
 import io.runink.service.PageRequest;
 import java.time.Instant;
@@ -143,10 +142,4 @@ public interface RefreshService {
 
     /** Starts the first steps, and leaves the others to the server. */
     RefreshResult submit(Caller caller, RefreshRequest request);
-
-    /**
-     * Returns the completed scenarios that a retry of a workflow must repeat because their inputs
-     * have changed. It warns of those that are unsafe to repeat, and omits them.
-     */
-    List<String> changedScenarios(Caller caller, Workflow workflow);
 }

@@ -1,5 +1,6 @@
 package io.runink.spi.notice;
 
+import io.runink.api.command.Callback;
 import io.runink.api.notice.ChannelDescriptor;
 import java.io.IOException;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * Unlike pipeline plugins, it runs in the kernel, because it must also report runs that never
  * started.
  */
+@Callback
 public interface NoticeChannel {
 
     /** Returns the channel's name and settings, against which receivers are validated. */

@@ -8,6 +8,7 @@ import io.runink.api.scenario.ScenarioReader;
 import io.runink.json.Json;
 import io.runink.service.preview.DatasetLocation;
 import io.runink.service.preview.PipelineGenerator;
+import io.runink.service.preview.ProjectImporter;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.WorkspaceSearch;
 import java.io.IOException;
@@ -74,8 +75,8 @@ final class NewDbtProjectTest {
                         null,
                         null);
         return cli.services
-                .need(PipelineGenerator.class)
-                .project(cli.caller(), new PipelineGenerator.ProjectGeneration(options, variables))
+                .need(ProjectImporter.class)
+                .project(cli.caller(), new ProjectImporter.ProjectGeneration(options, variables))
                 .orElseThrow()
                 .next();
     }

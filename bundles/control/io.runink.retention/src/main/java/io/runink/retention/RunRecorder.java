@@ -6,6 +6,7 @@ import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
+import io.runink.support.home.HomeStore;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +88,7 @@ final class RunRecorder implements AutoCloseable {
     private void record() {
         due.set(false);
         try {
-            if (replica.active()) {
+            if (HomeStore.of(replica).duty(leads) != HomeStore.Duty.OWN) {
                 unshared = true;
                 if (!sharing && !worker.isShutdown()) {
                     sharing = true;

@@ -10,6 +10,7 @@ import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.servicekit.history.RunGroup;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -143,15 +144,16 @@ final class Sweeper implements AutoCloseable {
             return;
         }
         try {
-            boolean shared = replica.active();
-            if (!shared && now.values().stream().allMatch(RetentionLimits::none)) {
+            HomeStore home = HomeStore.of(replica);
+            boolean own = home.duty(leads) == HomeStore.Duty.OWN;
+            if (own && now.values().stream().allMatch(RetentionLimits::none)) {
                 return;
             }
             BarnImage image = store.image();
             now.forEach((kind, bound) -> {
-                sweep(kind, bound, image, it -> !shared || !kind.replicates(it));
+                sweep(kind, bound, image, it -> own || !kind.replicates(it));
             });
-            if (shared && leads.getAsBoolean()) {
+            if (!own && home.duty(leads) == HomeStore.Duty.ALL) {
                 sweepCluster(store);
             }
             // The index must not outlast deleted runs. A command updates it only if there are any.

@@ -187,7 +187,7 @@ final class SweeperTest {
     }
 
     @Test
-    void onlyTheLeaderDeletesReplicatedFilesAndOnlyByTheClustersLimits() throws Exception {
+    void onlyTheLeaderDeletesErasureStoreAndOnlyByTheClustersLimits() throws Exception {
         String lineage =
                 SharedSettings.PREFIX
                         + SharedSettings.CLUSTER

@@ -3,6 +3,8 @@ package io.runink.audit;
 import io.runink.api.access.Action;
 import io.runink.api.audit.Auditor;
 import io.runink.api.dag.DagCompiler;
+import io.runink.api.herd.HerdReader;
+import io.runink.api.scenario.ScenarioReader;
 import io.runink.audit.golden.GoldenDirectory;
 import io.runink.audit.golden.GoldenError;
 import io.runink.audit.golden.GoldenRunner;
@@ -12,38 +14,53 @@ import io.runink.service.ProblemDetail;
 import io.runink.service.ProgressListener;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests;
+import io.runink.service.golden.OutputComparer;
 import io.runink.service.registry.DagRegistry;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Implements {@link GoldenTests}. */
-@Component(service = GoldenTests.class)
-public final class DefaultGoldenTests implements GoldenTests {
+@Component(service = {GoldenTests.class, OutputComparer.class})
+public final class DefaultGoldenTests implements GoldenTests, OutputComparer {
 
     private final Services services;
+    private final Supplier<HerdReader> herdReader;
+    private final Supplier<ScenarioReader> scenarioReader;
+    private final Supplier<Auditor> auditors;
+    private final Supplier<DagRegistry> registry;
 
     @Activate
     public DefaultGoldenTests(@Reference Services services) {
         this.services = services;
+        this.herdReader = services.lazy(HerdReader.class);
+        this.scenarioReader = services.lazy(ScenarioReader.class);
+        this.auditors = services.lazy(Auditor.class);
+        this.registry = services.lazy(DagRegistry.class);
     }
 
     @Override
     public GoldenReport test(Caller caller, GoldenRequest request) {
-        GoldenRunner runner = new GoldenRunner(new ServiceContext(services, caller), request);
+        GoldenRunner runner =
+                new GoldenRunner(
+                        new ServiceContext(services, caller),
+                        registry,
+                        herdReader,
+                        scenarioReader,
+                        request);
         return new GoldenReport(GoldenError.unlessInterrupted(runner::run));
     }
 
     @Override
     public AuditResult audit(Caller caller, AuditRequest request) {
-        DagCompiler.Compiled compiled =
-                services.need(DagRegistry.class).compile(caller, request.source()).compiled();
+        DagCompiler.Compiled compiled = registry.get().compile(caller, request.source()).compiled();
         // The auditor starts its run as the owner.
         new ServiceContext(services, caller).require(Action.RUN_START, compiled.dag().herd());
-        Auditor auditor = services.need(Auditor.class);
+        Auditor auditor = auditors.get();
         Auditor.Request audit =
                 new Auditor.Request(
                         compiled,

@@ -25,6 +25,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -35,10 +36,16 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultLanguageService implements LanguageService {
 
     private final Services services;
+    private final Supplier<ContractLinter> linter;
+    private final Supplier<ContractReader> contracts;
+    private final Supplier<ScenarioStyle> style;
 
     @Activate
     public DefaultLanguageService(@Reference Services services) {
         this.services = services;
+        this.linter = services.lazy(ContractLinter.class);
+        this.contracts = services.lazy(ContractReader.class);
+        this.style = services.lazy(ScenarioStyle.class);
     }
 
     @Override
@@ -87,11 +94,7 @@ public final class DefaultLanguageService implements LanguageService {
     private List<Diagnostic> scenario(Workspace workspace, SourceDocument document) {
         var surroundings =
                 new ScenarioStyle.Surroundings(it -> isDirectory(workspace, it), _ -> true);
-        return services
-                .need(ScenarioStyle.class)
-                .lint(document.file(), document.text(), surroundings)
-                .orThrow()
-                .stream()
+        return style.get().lint(document.file(), document.text(), surroundings).orThrow().stream()
                 .map(it -> finding(it, !ScenarioFindings.counts(it)))
                 .toList();
     }
@@ -115,11 +118,10 @@ public final class DefaultLanguageService implements LanguageService {
             AtomicFile.write(file, document.file(), document.text());
             Outcome.Done<ContractFile> read =
                     CallListener.NONE.done(
-                            services.need(ContractReader.class)
-                                    .read(List.of(document.file()), folder.path()));
+                            contracts.get().read(List.of(document.file()), folder.path()));
             return Stream.concat(
                             read.warnings().stream().map(it -> finding(it, false)),
-                            services.need(ContractLinter.class).lint(read.value()).stream()
+                            linter.get().lint(read.value()).stream()
                                     .map(it -> finding(it.problem(), it.advice())))
                     .toList();
         }

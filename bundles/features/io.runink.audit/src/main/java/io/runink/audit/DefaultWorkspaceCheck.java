@@ -1,5 +1,6 @@
 package io.runink.audit;
 
+import io.runink.audit.check.CheckServices;
 import io.runink.audit.check.WorkspaceChecker;
 import io.runink.audit.golden.GoldenError;
 import io.runink.service.Caller;
@@ -15,17 +16,19 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultWorkspaceCheck implements WorkspaceCheck {
 
     private final Services services;
+    private final CheckServices checking;
 
     @Activate
     public DefaultWorkspaceCheck(@Reference Services services) {
         this.services = services;
+        this.checking = new CheckServices(services);
     }
 
     @Override
     public CheckReport check(Caller caller, CheckRequest request) {
         caller.workspace().requireLocal("a workspace");
         WorkspaceChecker checker =
-                new WorkspaceChecker(new ServiceContext(services, caller), request);
+                new WorkspaceChecker(new ServiceContext(services, caller), checking, request);
         return GoldenError.unlessInterrupted(checker::check);
     }
 

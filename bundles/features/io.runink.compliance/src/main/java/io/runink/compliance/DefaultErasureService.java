@@ -21,14 +21,19 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
+import io.runink.servicekit.forward.ForwardingService;
+import java.util.List;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Finds and erases a person's data with the rights of the caller. */
-@Component(service = ErasureService.class)
-public final class DefaultErasureService implements ErasureService {
+@Component(service = {ErasureService.class, ForwardingService.class})
+public final class DefaultErasureService implements ErasureService, ForwardingService {
+
+    private static final ForwardedCall<ErasureId, ErasureCertificate> APPROVE_ERASURE =
+            new ForwardedCall<>("approve-erasure", ErasureId.class, ErasureCertificate.class);
 
     private final Services services;
     private final LineageServices lineage;
@@ -68,7 +73,7 @@ public final class DefaultErasureService implements ErasureService {
     public ErasureCertificate approve(Caller caller, ErasureId id) {
         Forwarder forwarder = forwarding.get();
         if (forwarder.required()) {
-            return forwarder.forward(ForwardedCall.APPROVE_ERASURE, caller, id);
+            return forwarder.forward(APPROVE_ERASURE, caller, id);
         }
 
         return requests(caller).approve(id.erasure());
@@ -104,5 +109,10 @@ public final class DefaultErasureService implements ErasureService {
         ServiceContext context = new ServiceContext(services, caller);
         return new ErasureRequests(
                 context, lineage, datasets, queues, approval, new Decisions(context, decisionLog));
+    }
+
+    @Override
+    public List<ForwardedCall.Handler<?, ?>> handlers() {
+        return List.of(APPROVE_ERASURE.to(this::approve));
     }
 }

@@ -49,7 +49,7 @@ import io.runink.service.provenance.LostRows;
 import io.runink.service.provenance.RowTracking;
 import io.runink.service.provenance.RowTracking.TrackedRow;
 import io.runink.service.quarantine.QuarantineService;
-import io.runink.service.registry.ContractRegistry;
+import io.runink.service.registry.DriftService;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.testing.Samples;
 import io.runink.servicekit.testing.ServiceBench;
@@ -128,11 +128,8 @@ public final class ComplianceFixture extends ServiceBench {
                 GoldenTests.class,
                 only(GoldenTests.class, "history", new GoldenTests.GoldenHistory(List.of())));
         add(
-                ContractRegistry.class,
-                only(
-                        ContractRegistry.class,
-                        "forgetValues",
-                        new ContractRegistry.ProfileChange(false)));
+                DriftService.class,
+                only(DriftService.class, "forgetValues", new DriftService.ProfileChange(false)));
         add(
                 RowScan.class,
                 (_, scan) -> {

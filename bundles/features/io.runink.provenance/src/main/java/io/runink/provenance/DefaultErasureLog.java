@@ -1,6 +1,7 @@
 package io.runink.provenance;
 
 import io.runink.json.Json;
+import io.runink.service.cluster.RestoreListener;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.LostRows;
@@ -29,7 +30,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Stores each erasure as a JSON file in the home, which a cluster replicates. */
-@Component(service = ErasureLog.class)
+@Component(service = {ErasureLog.class, RestoreListener.class})
 public final class DefaultErasureLog implements ErasureLog {
 
     private static final String EXTENSION = ".json";

@@ -58,7 +58,8 @@ public final class DefaultRowProvenance implements RowProvenance {
         String id = query.id();
         RunRecord run =
                 id == null
-                        ? MissingRowSearch.latest(context, query.scenario())
+                        ? MissingRowSearch.latest(
+                                context.workspace(), new PastRuns(context), query.scenario())
                         : new PastRuns(context).require(id);
         // An earlier run may have read the row.
         context.files().require(FileKind.ROWS, FileKind.QUARANTINE, FileKind.DAGS);

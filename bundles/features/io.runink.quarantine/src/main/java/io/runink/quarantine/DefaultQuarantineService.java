@@ -18,6 +18,7 @@ import io.runink.quarantine.queue.RowSelection;
 import io.runink.quarantine.replay.ForwardedRepair;
 import io.runink.quarantine.replay.KeySearch;
 import io.runink.quarantine.replay.KeyedQueue;
+import io.runink.quarantine.replay.RepairCalls;
 import io.runink.quarantine.replay.RepairTarget;
 import io.runink.quarantine.replay.ReplayDryRun;
 import io.runink.quarantine.replay.ReplayPlan;
@@ -30,7 +31,9 @@ import io.runink.service.run.RunResult;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
+import io.runink.servicekit.forward.ForwardingService;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
 import java.util.List;
@@ -43,8 +46,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Finds the run among those that the caller may read, and delegates. */
-@Component(service = {QuarantineService.class, KeyTracking.class})
-public final class DefaultQuarantineService implements QuarantineService, KeyTracking {
+@Component(service = {QuarantineService.class, KeyTracking.class, ForwardingService.class})
+public final class DefaultQuarantineService
+        implements QuarantineService, KeyTracking, ForwardingService {
 
     private final Services services;
     private final QueueStorage storage;
@@ -194,5 +198,10 @@ public final class DefaultQuarantineService implements QuarantineService, KeyTra
 
     private Optional<ForwardedRepair> forwarded(ServiceContext context) {
         return ForwardedRepair.ifRequired(context, target(context), forwarder.get());
+    }
+
+    @Override
+    public List<ForwardedCall.Handler<?, ?>> handlers() {
+        return RepairCalls.handlers(this);
     }
 }

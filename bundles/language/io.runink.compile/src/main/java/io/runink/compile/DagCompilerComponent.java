@@ -15,6 +15,7 @@ import io.runink.compile.archive.DagArchiveReader;
 import io.runink.compile.archive.DagArchiveWriter;
 import io.runink.compile.archive.ReadableSource;
 import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.TaskCompiler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = DagCompiler.class)
 public final class DagCompilerComponent implements DagCompiler {
 
-    private static final Duration ANALYZER_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
 
     private final ScenarioCompiler compiler;
     private final CompilationCache cache;
@@ -45,7 +46,7 @@ public final class DagCompilerComponent implements DagCompiler {
         QueryAnalyzer analyzer =
                 query -> {
                     Optional<QueryAnalyzer.Analysis> analysis =
-                            lookup.await(QueryAnalyzer.class, ANALYZER_TIMEOUT)
+                            lookup.await(QueryAnalyzer.class, LOOKUP_TIMEOUT)
                                     .flatMap(it -> it.analyze(query));
                     // A query that could not be analyzed is tried again.
                     CompilerInputs.require(analysis::isPresent);
@@ -55,7 +56,18 @@ public final class DagCompilerComponent implements DagCompiler {
         ContractReader tracked =
                 (files, workspace) -> CompilerInputs.read(() -> contracts.read(files, workspace));
         this.compiler =
-                new ScenarioCompiler(scenarios, tracked, plugins, triggers, herds, analyzer);
+                new ScenarioCompiler(
+                        scenarios,
+                        tracked,
+                        plugins,
+                        triggers,
+                        herds,
+                        analyzer,
+                        name ->
+                                lookup.await(
+                                        TaskCompiler.class,
+                                        it -> it.name().equals(name),
+                                        LOOKUP_TIMEOUT));
         this.cache = new CompilationCache(compiler::compile, plugins);
     }
 

@@ -12,11 +12,9 @@ import io.runink.api.parameter.BoundValue;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Scenario;
-import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.authority.Authorities;
 import io.runink.compile.authority.CommandCheck;
-import io.runink.compile.authority.DbtCheck;
 import io.runink.compile.authority.ProgramSources;
 import io.runink.compile.authority.PythonCheck;
 import io.runink.compile.binding.ConnectorCheck;
@@ -53,12 +51,14 @@ import io.runink.compile.typing.ExpressionChecker;
 import io.runink.compile.typing.QueryChecker;
 import io.runink.compile.typing.TypeChecker;
 import io.runink.compile.typing.TypedVertex;
+import io.runink.support.task.TaskCompiler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +132,9 @@ final class ScenarioCompilation {
      * @param file the declarations of the contract files; empty if they have errors
      */
     Optional<Result> compile(
-            Optional<ContractFile> file, QueryAnalyzer analyzer, ScenarioReader reader) {
+            Optional<ContractFile> file,
+            QueryAnalyzer analyzer,
+            Function<String, Optional<TaskCompiler>> tools) {
         SupportedTags.check(written, problems);
         PlacementTags.check(written, problems);
         new ConnectorCheck(plugins, problems).check(written);
@@ -157,8 +159,8 @@ final class ScenarioCompilation {
         python.check(scenario, resolved);
         PlaceholderCheck placeholders =
                 new PlaceholderCheck(parameters, request, plugins, places, problems);
-        DbtCheck dbt = new DbtCheck(request.workspace(), reader, commands, placeholders, problems);
-        new ProgramSources(python, dbt).check(scenario);
+
+        new ProgramSources(python, placeholders, tools).check(scenario);
         if (!placeholders.check(scenario, resolved, commands::describes) || graph.isEmpty()) {
             return Optional.empty();
         }

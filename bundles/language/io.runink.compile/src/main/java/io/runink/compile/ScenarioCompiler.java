@@ -31,6 +31,7 @@ import io.runink.compile.scenario.ScenarioFile;
 import io.runink.compile.scenario.ScenarioOrder;
 import io.runink.compile.scenario.WorkflowTags;
 import io.runink.compile.task.TaskTags;
+import io.runink.support.task.TaskCompiler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ final class ScenarioCompiler {
     private final Triggers triggers;
     private final HerdReader herds;
     private final QueryAnalyzer analyzer;
+    private final Function<String, Optional<TaskCompiler>> tools;
 
     ScenarioCompiler(
             ScenarioReader scenarios,
@@ -64,13 +67,15 @@ final class ScenarioCompiler {
             Plugins plugins,
             Triggers triggers,
             HerdReader herds,
-            QueryAnalyzer analyzer) {
+            QueryAnalyzer analyzer,
+            Function<String, Optional<TaskCompiler>> tools) {
         this.scenarios = scenarios;
         this.contracts = contracts;
         this.plugins = plugins;
         this.triggers = triggers;
         this.herds = herds;
         this.analyzer = analyzer;
+        this.tools = tools;
     }
 
     Outcome<DagCompiler.Compiled> compile(DagCompiler.Request request) {
@@ -105,7 +110,7 @@ final class ScenarioCompiler {
                                                     triggers,
                                                     masked,
                                                     problems)
-                                            .compile(file.map(it::addedTo), analyzer, scenarios));
+                                            .compile(file.map(it::addedTo), analyzer, tools));
             ScenarioOrder.required(all.orElseThrow(), scenario.get(), problems);
             SourcePositions places = new SourcePositions(request.scenario(), text.orElseThrow());
             step =

@@ -84,6 +84,7 @@ final class ForeignKeysTest {
                         plugins,
                         new TriggersComponent(),
                         new HerdReaderComponent(),
+                        _ -> Optional.empty(),
                         _ -> Optional.empty())
                 .compile(
                         new DagCompiler.Request(

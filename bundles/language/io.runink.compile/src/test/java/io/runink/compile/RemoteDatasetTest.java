@@ -156,6 +156,7 @@ final class RemoteDatasetTest {
                         plugins,
                         new TriggersComponent(),
                         new HerdReaderComponent(),
+                        _ -> Optional.empty(),
                         _ -> Optional.empty())
                 .compile(new DagCompiler.Request("s.dsl", "", List.of("K.java"), "", folder));
     }

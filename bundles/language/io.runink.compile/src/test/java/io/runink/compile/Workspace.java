@@ -7,9 +7,11 @@ import io.runink.api.dag.QueryAnalyzer;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.plugin.Plugin;
+import io.runink.api.scenario.ScenarioReader;
 import io.runink.authoring.HerdReaderComponent;
 import io.runink.authoring.Readers;
 import io.runink.duckdb.AnalyzerMain;
+import io.runink.support.task.TaskCompiler;
 import io.runink.trigger.TriggersComponent;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A workspace in a directory, with the real readers. */
@@ -30,6 +33,7 @@ public final class Workspace {
     private final Path folder;
     private final InstalledPlugins plugins;
     private QueryAnalyzer analyzer = _ -> Optional.empty();
+    private List<TaskCompiler> tools = List.of();
     private boolean cachingContracts;
 
     public Workspace(Path folder, String... withoutPlugins) {
@@ -52,15 +56,21 @@ public final class Workspace {
         return new Workspace(folder);
     }
 
-    Workspace with(String file, String text) throws IOException {
+    public Workspace with(String file, String text) throws IOException {
         Path path = folder.resolve(file);
         Files.createDirectories(Objects.requireNonNull(path.getParent()));
         Files.writeString(path, text);
         return this;
     }
 
-    Workspace with(Plugin plugin) {
+    public Workspace with(Plugin plugin) {
         plugins.add(plugin);
+        return this;
+    }
+
+    /** Compiles the tasks of a tool, which reads its files as the compiler does. */
+    public Workspace with(Function<ScenarioReader, TaskCompiler> tool) {
+        tools = List.of(tool.apply(Readers.scenarios()));
         return this;
     }
 
@@ -93,7 +103,8 @@ public final class Workspace {
                 plugins,
                 new TriggersComponent(),
                 new HerdReaderComponent(),
-                analyzer);
+                analyzer,
+                name -> tools.stream().filter(it -> it.name().equals(name)).findFirst());
     }
 
     public Outcome<DagCompiler.Compiled> compile(String scenario, String... contracts) {

@@ -2,7 +2,8 @@ package io.runink.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.WorkspaceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +26,13 @@ final class WorkspaceFileTest {
 
         for (String name :
                 List.of("secrets/finance/db", "secrets/finance/none", "a/.runink/db", "link/db")) {
-            assertThat(WorkspaceFile.read(workspace, name))
+            assertThat(CompilerInputs.file(workspace, name))
                     .isInstanceOfSatisfying(
                             WorkspaceFile.Refused.class,
                             it -> assertThat(it.what()).startsWith("is a herd's secret"));
         }
         for (String name : List.of("secrets/ca.pem", "dbt/secrets/x/db")) {
-            assertThat(WorkspaceFile.read(workspace, name))
+            assertThat(CompilerInputs.file(workspace, name))
                     .isInstanceOf(WorkspaceFile.Content.class);
         }
     }

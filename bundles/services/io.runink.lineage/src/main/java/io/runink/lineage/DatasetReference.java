@@ -3,11 +3,11 @@ package io.runink.lineage;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.task.TaskPart;
+import io.runink.service.Workspace;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.Trace.Place;
 import io.runink.service.lineage.TraceError;
 import io.runink.servicekit.context.DatasetUris;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A user's name for a dataset: a URI, a path or a suffix of either, optionally followed by a dot
  * and a column.
  */
-record DatasetReference(ServiceContext context, String text) {
+record DatasetReference(Workspace workspace, DatasetUris datasetUris, String text) {
 
     /** The number of candidates in a message. */
     static final int LISTED_MAX = 5;
@@ -99,8 +99,8 @@ record DatasetReference(ServiceContext context, String text) {
     /** Interprets a name as a URI, or else as a relative path. */
     private Stream<DatasetName> addresses(String named) {
         if (DatasetUri.parse(named).isPresent()) {
-            return DatasetName.of(new DatasetUris(context).absolute(named, Map.of())).stream();
+            return DatasetName.of(datasetUris.absolute(named, Map.of())).stream();
         }
-        return context.workspace().candidates(named).map(DatasetName::of);
+        return workspace.candidates(named).map(DatasetName::of);
     }
 }

@@ -12,6 +12,7 @@ import io.runink.service.lineage.ProtectionQueries;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.TraceError;
 import io.runink.servicekit.Services;
+import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import java.time.DateTimeException;
@@ -56,7 +57,9 @@ public final class DefaultLineageQueries implements LineageQueries {
         new PastRuns(context).fetchLineage();
         VisibleFlows known = new VisibleFlows(context, index);
         Trace trace = new Trace(at == null ? known.all() : known.completed(at));
-        Trace.Place start = new DatasetReference(context, query.dataset()).in(trace);
+        Trace.Place start =
+                new DatasetReference(context.workspace(), new DatasetUris(context), query.dataset())
+                        .in(trace);
         Trace.Found up = query.up() || !query.down() ? trace.up(start, query.depth()) : null;
         Trace.Found down = query.down() || !query.up() ? trace.down(start, query.depth()) : null;
         boolean more = (up != null && up.more()) || (down != null && down.more());
@@ -67,7 +70,7 @@ public final class DefaultLineageQueries implements LineageQueries {
                 links(up),
                 links(down),
                 more,
-                protection(context, trace, start),
+                protection(context.caller(), trace, start),
                 start,
                 up,
                 down);
@@ -86,13 +89,15 @@ public final class DefaultLineageQueries implements LineageQueries {
 
     @Override
     public Trace.Place locate(Caller caller, PlaceQuery query) {
-        return new DatasetReference(new ServiceContext(services, caller), query.name())
+        return new DatasetReference(
+                        new ServiceContext(services, caller).workspace(),
+                        new DatasetUris(new ServiceContext(services, caller)),
+                        query.name())
                 .in(query.trace());
     }
 
     /** Explains the latest run of each pipeline that has written a column. */
-    private List<ColumnProtection> protection(
-            ServiceContext context, Trace trace, Trace.Place place) {
+    private List<ColumnProtection> protection(Caller caller, Trace trace, Trace.Place place) {
         String column = place.column();
         if (column == null) {
             return List.of();
@@ -108,9 +113,7 @@ public final class DefaultLineageQueries implements LineageQueries {
                 all.addAll(
                         protections
                                 .get()
-                                .explain(
-                                        context.caller(),
-                                        new ProtectionQueries.WrittenColumn(flow, column))
+                                .explain(caller, new ProtectionQueries.WrittenColumn(flow, column))
                                 .protections());
             } catch (RuninkException e) {
                 Problem unknown =
@@ -120,7 +123,7 @@ public final class DefaultLineageQueries implements LineageQueries {
                                         + "' is unknown: "
                                         + e.problems().getFirst().message(),
                                 "run the pipeline again");
-                context.caller().listener().warn(List.of(unknown));
+                caller.listener().warn(List.of(unknown));
             }
         }
         return all;

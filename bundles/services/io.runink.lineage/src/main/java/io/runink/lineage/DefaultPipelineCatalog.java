@@ -9,6 +9,7 @@ import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.lineage.Trace;
 import io.runink.service.lineage.TraceError;
 import io.runink.servicekit.Services;
+import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -80,7 +81,8 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
                 datasets.of(context, PipelineState.visible(context, name.herd()));
         Set<DatasetName> known = new LinkedHashSet<>(all.values());
         Optional<DatasetName> sought =
-                new DatasetReference(context, name.name()).dataset(name.name(), known);
+                new DatasetReference(context.workspace(), new DatasetUris(context), name.name())
+                        .dataset(name.name(), known);
         boolean exact = sought.filter(known::contains).isPresent();
         List<Dataset> found = new ArrayList<>();
         sought.ifPresent(it ->

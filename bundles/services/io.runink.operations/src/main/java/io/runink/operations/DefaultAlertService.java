@@ -26,6 +26,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
+import io.runink.servicekit.forward.ForwardingService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,11 +39,14 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Manages alerts and receivers. The Barn filters them and authorizes each change. */
-@Component(service = AlertService.class)
-public final class DefaultAlertService implements AlertService {
+@Component(service = {AlertService.class, ForwardingService.class})
+public final class DefaultAlertService implements AlertService, ForwardingService {
 
     /** More runs than the overview page shows. */
     private static final int RUNS_MAX = 100;
+
+    private static final ForwardedCall<ReceiverName, TestDelivery> TEST_RECEIVER =
+            new ForwardedCall<>("test-receiver", ReceiverName.class, TestDelivery.class);
 
     private final Services services;
     private final Supplier<RefreshService> refresh;
@@ -189,7 +193,7 @@ public final class DefaultAlertService implements AlertService {
     @Override
     public TestDelivery testReceiver(Caller caller, ReceiverName receiver) {
         if (forwarder.get().required()) {
-            return forwarder.get().forward(ForwardedCall.TEST_RECEIVER, caller, receiver);
+            return forwarder.get().forward(TEST_RECEIVER, caller, receiver);
         }
 
         context(caller).require(Action.NODE_WRITE, Policy.ALL);
@@ -222,5 +226,10 @@ public final class DefaultAlertService implements AlertService {
 
     private ServiceContext context(Caller caller) {
         return new ServiceContext(services, caller);
+    }
+
+    @Override
+    public List<ForwardedCall.Handler<?, ?>> handlers() {
+        return List.of(TEST_RECEIVER.to(this::testReceiver));
     }
 }

@@ -10,8 +10,8 @@ import io.runink.api.node.ClusterStorage.BackupContents;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.cluster.ClusterAdmin;
+import io.runink.service.cluster.RestoreListener;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.service.provenance.ErasureLog;
 import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
@@ -46,7 +46,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     private final Supplier<BarnCluster> barnCluster;
     private final Supplier<ClusterStorage> clusterStorage;
     private final Supplier<Forwarder> forwarder;
-    private final Supplier<ErasureLog> erasureLog;
+    private final Supplier<RestoreListener> restoreListener;
 
     @Activate
     public DefaultClusterAdmin(@Reference Services services) {
@@ -55,7 +55,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
         this.barnCluster = services.lazy(BarnCluster.class);
         this.clusterStorage = services.lazy(ClusterStorage.class);
         this.forwarder = services.lazy(Forwarder.class);
-        this.erasureLog = services.lazy(ErasureLog.class);
+        this.restoreListener = services.lazy(RestoreListener.class);
     }
 
     @Override
@@ -159,7 +159,7 @@ public final class DefaultClusterAdmin implements ClusterAdmin {
     @Override
     public RestoredHome restore(Caller caller, BackupFile request) {
         caller.workspace().requireLocal("a file");
-        ErasureLog erasures = erasureLog.get();
+        RestoreListener erasures = restoreListener.get();
         ClusterStorage storage = storage(caller, "barn:restore");
         Path former;
         List<String> undone;

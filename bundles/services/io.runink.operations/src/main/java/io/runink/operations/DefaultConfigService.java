@@ -17,7 +17,7 @@ import io.runink.service.Caller;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.golden.GoldenResult;
-import io.runink.service.golden.GoldenTests;
+import io.runink.service.golden.OutputComparer;
 import io.runink.service.plugin.ConfigService;
 import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.Services;
@@ -39,7 +39,7 @@ public final class DefaultConfigService implements ConfigService {
     private final Supplier<Barn> platformBarn;
     private final Supplier<HomeSettings> home;
     private final Supplier<PluginAdmin> plugins;
-    private final Supplier<GoldenTests> golden;
+    private final Supplier<OutputComparer> comparer;
     private final ClusterSettings cluster;
 
     @Activate
@@ -48,7 +48,7 @@ public final class DefaultConfigService implements ConfigService {
         this.platformBarn = services.lazy(Barn.class);
         this.home = services.lazy(HomeSettings.class);
         this.plugins = services.lazy(PluginAdmin.class);
-        this.golden = services.lazy(GoldenTests.class);
+        this.comparer = services.lazy(OutputComparer.class);
         this.cluster = new ClusterSettings(new SettingsStores(services));
     }
 
@@ -94,7 +94,7 @@ public final class DefaultConfigService implements ConfigService {
         Plugin plugin = plugins.get().plugin(request.service());
         String name = plugin.name();
         String value = home.get().validate(name, request.setting(), request.value());
-        return new SettingCanary(context, golden, plugin, request.setting(), value)
+        return new SettingCanary(context, comparer, plugin, request.setting(), value)
                 .compare(request.run(), request.herd());
     }
 

@@ -19,6 +19,7 @@ import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TextFile;
 import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
+import io.runink.servicekit.forward.ForwardingService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +34,14 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Reads, exports and verifies the decision log. */
-@Component(service = DecisionLogService.class)
-public final class DefaultDecisionLogService implements DecisionLogService {
+@Component(service = {DecisionLogService.class, ForwardingService.class})
+public final class DefaultDecisionLogService implements DecisionLogService, ForwardingService {
 
     private static final int DEFAULT_ENTRIES = 20;
     private static final String ROTATION = "signing-key:rotate";
+
+    private static final ForwardedCall<String, SigningKeys> ROTATE_SIGNING_KEY =
+            new ForwardedCall<>("rotate-signing-key", String.class, SigningKeys.class);
 
     private final Services services;
     private final Supplier<Forwarder> forwarder;
@@ -64,7 +68,7 @@ public final class DefaultDecisionLogService implements DecisionLogService {
     @Override
     public SigningKeys rotateKey(Caller caller) {
         if (forwarder.get().required()) {
-            return forwarder.get().forward(ForwardedCall.ROTATE_SIGNING_KEY, caller, "");
+            return forwarder.get().forward(ROTATE_SIGNING_KEY, caller, "");
         }
 
         AccessControl access = new AccessControl(services);
@@ -207,5 +211,10 @@ public final class DefaultDecisionLogService implements DecisionLogService {
                 key,
                 report.faults().isEmpty(),
                 report.faults());
+    }
+
+    @Override
+    public List<ForwardedCall.Handler<?, ?>> handlers() {
+        return List.of(ROTATE_SIGNING_KEY.to((caller, _) -> rotateKey(caller)));
     }
 }

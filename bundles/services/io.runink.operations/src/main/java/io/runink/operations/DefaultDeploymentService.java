@@ -10,20 +10,18 @@ import io.runink.api.lineage.PipelineEvents;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.run.RunRequest;
 import io.runink.api.workflow.Workflows;
-import io.runink.operations.consumer.Consumers;
 import io.runink.operations.deploy.BackfillCatalog;
 import io.runink.operations.deploy.Deployer;
 import io.runink.operations.deploy.DeploymentCatalog;
-import io.runink.operations.deploy.DeploymentRequests;
 import io.runink.operations.deploy.Scheduling;
 import io.runink.operations.run.RunPreviews;
-import io.runink.operations.workflow.WorkflowCatalog;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
 import io.runink.service.ServiceError;
 import io.runink.service.deploy.DeployRequest;
 import io.runink.service.deploy.DeploymentDetail;
+import io.runink.service.deploy.DeploymentListener;
 import io.runink.service.deploy.DeploymentService;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.launch.RunPreview;
@@ -34,6 +32,8 @@ import io.runink.service.run.RunService;
 import io.runink.service.run.SubmittedRun;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.DeploymentRequests;
+import io.runink.servicekit.deploy.WorkflowCatalog;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class DefaultDeploymentService implements DeploymentService {
     private final Supplier<RunService> runs;
     private final Supplier<Workflows> workflows;
     private final Scheduling scheduling;
-    private final Consumers consumers;
+    private final Supplier<DeploymentListener> listener;
 
     @Activate
     public DefaultDeploymentService(@Reference Services services) {
@@ -69,7 +69,7 @@ public final class DefaultDeploymentService implements DeploymentService {
         this.runs = services.lazy(RunService.class);
         this.workflows = services.lazy(Workflows.class);
         this.scheduling = new Scheduling(services);
-        this.consumers = new Consumers(services);
+        this.listener = services.lazy(DeploymentListener.class);
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class DefaultDeploymentService implements DeploymentService {
     @Override
     public DeploymentDetail pause(Caller caller, DeploymentName deployment) {
         DeploymentDetail paused = setPaused(caller, deployment, true);
-        consumers.paused(context(caller), paused.deployed().deployment());
+        listener.get().paused(caller, paused.deployed().deployment());
         return paused;
     }
 
@@ -144,13 +144,13 @@ public final class DefaultDeploymentService implements DeploymentService {
                         new BarnCommand.PauseDeployment(
                                 found.herd(), found.name(), paused, Instant.now()));
         return catalog(caller)
-                .describe(DeploymentCatalog.find(context(caller), found.herd(), found.name()));
+                .describe(DeploymentRequests.find(context(caller), found.herd(), found.name()));
     }
 
     @Override
     public SubmittedRun run(Caller caller, ManualRun run) {
         ServiceContext context = context(caller);
-        Deployment found = DeploymentCatalog.find(context, run.herd(), run.name()).deployment();
+        Deployment found = DeploymentRequests.find(context, run.herd(), run.name()).deployment();
         List<RunRequest> requests = requests(context, found, run);
         // The deployed values were admitted, but others may select datasets with stricter masks.
         if (!run.set().isEmpty()) {
@@ -170,14 +170,14 @@ public final class DefaultDeploymentService implements DeploymentService {
     @Override
     public RunPreview preview(Caller caller, ManualRun run) {
         Deployment found =
-                DeploymentCatalog.find(context(caller), run.herd(), run.name()).deployment();
+                DeploymentRequests.find(context(caller), run.herd(), run.name()).deployment();
         return new RunPreviews(context(caller)).of(requests(context(caller), found, run));
     }
 
     @Override
     public PartitionList partitions(Caller caller, PartitionQuery query) {
         return catalog(caller)
-                .partitions(DeploymentCatalog.find(context(caller), query.herd(), query.name()))
+                .partitions(DeploymentRequests.find(context(caller), query.herd(), query.name()))
                 .list(query, Instant.now());
     }
 
@@ -218,7 +218,7 @@ public final class DefaultDeploymentService implements DeploymentService {
                 found.herd(),
                 found.name(),
                 true,
-                consumers.removed(context(caller), List.of(found), before));
+                listener.get().removed(caller, List.of(found), before));
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class DefaultDeploymentService implements DeploymentService {
     }
 
     private Deployed find(Caller caller, DeploymentName deployment) {
-        return DeploymentCatalog.find(context(caller), deployment.herd(), deployment.name());
+        return DeploymentRequests.find(context(caller), deployment.herd(), deployment.name());
     }
 
     private DeploymentCatalog catalog(Caller caller) {

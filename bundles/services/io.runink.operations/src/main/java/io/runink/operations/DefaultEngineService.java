@@ -18,6 +18,7 @@ import io.runink.operations.settings.SettingsStores;
 import io.runink.service.Caller;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
+import io.runink.service.cluster.EngineLookup;
 import io.runink.service.cluster.EngineService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
@@ -31,7 +32,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Stores engines in the home or, in a cluster, the Barn. */
-@Component(service = EngineService.class)
+@Component(service = {EngineService.class, EngineLookup.class})
 public final class DefaultEngineService implements EngineService {
 
     private static final String FILE_SCHEME = "file://";
@@ -188,9 +189,9 @@ public final class DefaultEngineService implements EngineService {
     }
 
     @Override
-    public Engine resolve(Caller caller, EngineName request) {
+    public Engine resolve(Caller caller, String name) {
         var _ = cluster.read(caller);
-        return store.find(request.name());
+        return store.find(name);
     }
 
     @Override

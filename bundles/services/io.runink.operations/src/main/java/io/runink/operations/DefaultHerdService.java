@@ -22,10 +22,10 @@ import io.runink.service.PageRequest;
 import io.runink.service.ServiceError;
 import io.runink.service.herd.HerdNames;
 import io.runink.service.herd.HerdService;
-import io.runink.service.plan.PlanService;
 import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.Admissions;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TextFile;
 import io.runink.spi.isolation.Launcher;
@@ -48,7 +48,7 @@ public final class DefaultHerdService implements HerdService {
     private final Supplier<HerdReader> herdReader;
     private final Supplier<EnvironmentReader> environmentReader;
     private final Supplier<Launcher> launcher;
-    private final Supplier<PlanService> plans;
+    private final Supplier<Admissions> admissions;
 
     @Activate
     public DefaultHerdService(@Reference Services services) {
@@ -56,7 +56,7 @@ public final class DefaultHerdService implements HerdService {
         this.herdReader = services.lazy(HerdReader.class);
         this.environmentReader = services.lazy(EnvironmentReader.class);
         this.launcher = services.lazy(Launcher.class);
-        this.plans = services.lazy(PlanService.class);
+        this.admissions = services.lazy(Admissions.class);
     }
 
     @Override
@@ -259,7 +259,7 @@ public final class DefaultHerdService implements HerdService {
                 herdReader,
                 environmentReader,
                 launcher,
-                plans);
+                admissions);
     }
 
     private static RuntimeException unknown(String name, String remedy) {

@@ -21,7 +21,7 @@ import io.runink.service.Page;
 import io.runink.service.PageRequest;
 import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
-import io.runink.service.golden.GoldenTests;
+import io.runink.service.golden.OutputComparer;
 import io.runink.service.plugin.PluginService;
 import io.runink.service.plugin.PluginSummary;
 import io.runink.servicekit.Services;
@@ -46,14 +46,14 @@ public final class DefaultPluginService implements PluginService {
 
     private final Services services;
     private final Supplier<PluginAdmin> admin;
-    private final Supplier<GoldenTests> golden;
+    private final Supplier<OutputComparer> comparer;
     private final ClusterSettings cluster;
 
     @Activate
     public DefaultPluginService(@Reference Services services) {
         this.services = services;
         this.admin = services.lazy(PluginAdmin.class);
-        this.golden = services.lazy(GoldenTests.class);
+        this.comparer = services.lazy(OutputComparer.class);
         this.cluster = new ClusterSettings(new SettingsStores(services));
     }
 
@@ -235,7 +235,7 @@ public final class DefaultPluginService implements PluginService {
     @Override
     public CanaryResult canary(Caller caller, CanaryUpdate request) {
         PluginAdmin plugins = change(caller, request.name());
-        return new PluginCanary(new ServiceContext(services, caller), cluster, golden, plugins)
+        return new PluginCanary(new ServiceContext(services, caller), cluster, comparer, plugins)
                 .update(request.name(), request.run());
     }
 

@@ -11,6 +11,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
+import io.runink.servicekit.forward.ForwardingService;
 import io.runink.spi.contract.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,8 +23,11 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Stores secrets in the Barn, which authorizes the changes and filters the reads. */
-@Component(service = SecretService.class)
-public final class DefaultSecretService implements SecretService {
+@Component(service = {SecretService.class, ForwardingService.class})
+public final class DefaultSecretService implements SecretService, ForwardingService {
+
+    private static final ForwardedCall<Detokenize, DetokenizedValues> DETOKENIZE =
+            new ForwardedCall<>("detokenize", Detokenize.class, DetokenizedValues.class);
 
     private final Services services;
     private final Supplier<SecretStore> store;
@@ -79,7 +83,7 @@ public final class DefaultSecretService implements SecretService {
     @Override
     public DetokenizedValues detokenize(Caller caller, Detokenize request) {
         if (forwarder.get().required()) {
-            return forwarder.get().forward(ForwardedCall.DETOKENIZE, caller, request);
+            return forwarder.get().forward(DETOKENIZE, caller, request);
         }
 
         String herd = herd(caller, request.herd());
@@ -125,5 +129,10 @@ public final class DefaultSecretService implements SecretService {
 
     private Barn barn(Caller caller) {
         return new ServiceContext(services, caller).barn();
+    }
+
+    @Override
+    public List<ForwardedCall.Handler<?, ?>> handlers() {
+        return List.of(DETOKENIZE.to(this::detokenize));
     }
 }

@@ -15,6 +15,8 @@ import io.runink.api.run.RunRequest;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
@@ -60,7 +62,7 @@ final class ContractEnforcement {
             Map<String, List<String>> options,
             Contract contract,
             Set<Field> present) {
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             return run(address, options, counting(contract, present), scratch.path());
         } catch (RuninkException e) {
             throw new RuninkException(

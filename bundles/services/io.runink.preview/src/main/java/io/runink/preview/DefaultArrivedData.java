@@ -10,6 +10,7 @@ import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Outcome;
 import io.runink.api.evolution.DriftDetector;
+import io.runink.api.herd.EnvironmentReader;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.service.Caller;
@@ -17,6 +18,10 @@ import io.runink.service.preview.ArrivedData;
 import io.runink.service.preview.DatasetProfile;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ExternalCatalog;
+import io.runink.servicekit.dataset.FormatDetector;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.spi.connector.ColumnNames;
@@ -31,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -40,10 +46,18 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultArrivedData implements ArrivedData {
 
     private final Services services;
+    private final Supplier<EnvironmentReader> environmentReader;
+    private final Supplier<ContractReader> contracts;
+    private final Supplier<Plugins> plugins;
+    private final Supplier<Discovery> discovery;
 
     @Activate
     public DefaultArrivedData(@Reference Services services) {
         this.services = services;
+        this.environmentReader = services.lazy(EnvironmentReader.class);
+        this.contracts = services.lazy(ContractReader.class);
+        this.plugins = services.lazy(Plugins.class);
+        this.discovery = services.lazy(Discovery.class);
     }
 
     @Override
@@ -69,13 +83,16 @@ public final class DefaultArrivedData implements ArrivedData {
         long rows = Objects.requireNonNullElse(arrival.rows(), AdHocPipeline.ALL_ROWS);
         ResolvedDataset address = ResolvedDataset.of(arrival.uri(), options, context);
         FormatDetector.Detected detected =
-                new FormatDetector(pipeline, address, rows, hidden(context, contract, address))
+                new FormatDetector(
+                                pipeline,
+                                address,
+                                rows,
+                                hidden(context, environmentReader, contract, address))
                         .detect(options);
         DatasetProfile profile = detected.profile();
         List<ColumnProfile> columns = asInRun(contract, profile);
         Discovery.Proposal proposal =
-                services.need(Discovery.class)
-                        .propose(detected.describe(address, rows == AdHocPipeline.ALL_ROWS));
+                discovery.get().propose(detected.describe(address, rows == AdHocPipeline.ALL_ROWS));
         Optional<Contract> declared =
                 replica && !address.files()
                         ? declared(pipeline, address, options)
@@ -97,8 +114,7 @@ public final class DefaultArrivedData implements ArrivedData {
     private boolean table(String uri, Map<String, List<String>> options) {
         return !options.containsKey("query")
                 && DatasetUri.parse(uri)
-                        .flatMap(it ->
-                                services.need(Plugins.class).descriptor(it.scheme(), "source"))
+                        .flatMap(it -> plugins.get().descriptor(it.scheme(), "source"))
                         .filter(ConnectorDescriptor::groups)
                         .isPresent();
     }
@@ -112,15 +128,18 @@ public final class DefaultArrivedData implements ArrivedData {
                         address,
                         ExternalCatalog.describing(options, List.of(address.name())));
         Discovery.Schema schema = new Discovery.Schema(address.name(), options, columns, true);
-        return columns.isEmpty()
-                ? Optional.empty()
-                : read(services.need(Discovery.class).propose(schema));
+        return columns.isEmpty() ? Optional.empty() : read(discovery.get().propose(schema));
     }
 
     /** Returns the columns that the contract or a scenario marks as personal or masked. */
     private static List<String> hidden(
-            ServiceContext context, Contract contract, ResolvedDataset address) {
-        Set<String> hidden = new TreeSet<>(new SensitiveColumns(context).of(address).hidden());
+            ServiceContext context,
+            Supplier<EnvironmentReader> environmentReader,
+            Contract contract,
+            ResolvedDataset address) {
+        Set<String> hidden =
+                new TreeSet<>(
+                        new SensitiveColumns(context, environmentReader).of(address).hidden());
         hidden.addAll(SensitiveColumns.of(contract));
         return List.copyOf(hidden);
     }
@@ -155,7 +174,7 @@ public final class DefaultArrivedData implements ArrivedData {
         try (TemporaryFolder folder = TemporaryFolder.make()) {
             String file = proposal.record() + ".java";
             Files.writeString(folder.path().resolve(file), proposal.java());
-            return services.need(ContractReader.class).read(List.of(file), folder.path())
+            return contracts.get().read(List.of(file), folder.path())
                             instanceof Outcome.Done<ContractFile> done
                     ? Optional.of(done.value().contracts().getLast())
                     : Optional.empty();

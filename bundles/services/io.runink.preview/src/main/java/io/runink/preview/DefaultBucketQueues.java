@@ -19,6 +19,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.support.home.FileKind;
@@ -142,7 +143,7 @@ public final class DefaultBucketQueues implements BucketQueues {
                 edit.lines().entrySet().stream()
                         .map(it -> it.getKey() + " " + it.getValue())
                         .toList();
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             Path _ =
                     run(
                             context,
@@ -160,7 +161,7 @@ public final class DefaultBucketQueues implements BucketQueues {
             throws IOException {
         Map<String, Path> copies = new TreeMap<>();
         boolean versions = false;
-        try (TemporaryFolder scratch = InternalRuns.scratch(context);
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel());
                 BufferedReader rows =
                         Files.newBufferedReader(
                                 run(context, run, prefix, List.of(), scratch.path()))) {
@@ -231,7 +232,7 @@ public final class DefaultBucketQueues implements BucketQueues {
 
     /** Returns an empty name if the run's DAG has expired. */
     private static String connection(ServiceContext context, RunRecord run) {
-        if (Files.notExists(DagStore.fetched(context, run.dagDigest()))) {
+        if (Files.notExists(DagStore.fetched(context.kernel(), context.files(), run.dagDigest()))) {
             return "";
         }
         Dag dag = Bindings.of(run).effective(DagStore.known(context, run.dagDigest()).dag());

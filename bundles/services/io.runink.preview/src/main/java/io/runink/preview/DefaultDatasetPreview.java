@@ -1,5 +1,7 @@
 package io.runink.preview;
 
+import io.runink.api.discover.Discovery;
+import io.runink.api.herd.EnvironmentReader;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.consumer.ConsumerService;
@@ -9,9 +11,14 @@ import io.runink.service.preview.DatasetProfile;
 import io.runink.service.preview.DatasetRows;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ExternalCatalog;
+import io.runink.servicekit.dataset.FormatDetector;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -24,10 +31,14 @@ public final class DefaultDatasetPreview implements DatasetPreview {
     private static final long HEAD_ROWS = 10;
 
     private final Services services;
+    private final Supplier<EnvironmentReader> environmentReader;
+    private final Supplier<Discovery> discovery;
 
     @Activate
     public DefaultDatasetPreview(@Reference Services services) {
         this.services = services;
+        this.environmentReader = services.lazy(EnvironmentReader.class);
+        this.discovery = services.lazy(Discovery.class);
     }
 
     /** A connection in a URI belongs to the herd that reads it. */
@@ -44,7 +55,8 @@ public final class DefaultDatasetPreview implements DatasetPreview {
         ServiceContext context = context(caller, sample.dataset().herd());
         Map<String, List<String>> options = sample.dataset().options();
         ResolvedDataset address = ResolvedDataset.of(sample.dataset().uri(), options, context);
-        SensitiveColumns.Found sensitive = new SensitiveColumns(context).of(address);
+        SensitiveColumns.Found sensitive =
+                new SensitiveColumns(context, environmentReader).of(address);
         AdHocPipeline pipeline = new AdHocPipeline(context, sample.dataset().herd());
         return new FormatDetector(pipeline, address, headRows(sample.rows()), sensitive.hidden())
                 .head(sensitive.options(options));
@@ -55,7 +67,8 @@ public final class DefaultDatasetPreview implements DatasetPreview {
         ServiceContext context = context(caller, sample.dataset().herd());
         DatasetLocation dataset = sample.dataset();
         ResolvedDataset address = ResolvedDataset.of(dataset.uri(), dataset.options(), context);
-        SensitiveColumns.Found sensitive = new SensitiveColumns(context).of(address);
+        SensitiveColumns.Found sensitive =
+                new SensitiveColumns(context, environmentReader).of(address);
         DatasetProfile profile =
                 new FormatDetector(
                                 new AdHocPipeline(context, dataset.herd()),
@@ -74,7 +87,8 @@ public final class DefaultDatasetPreview implements DatasetPreview {
 
     @Override
     public DatasetRows query(Caller caller, SqlQuery query) {
-        return new QueryPipeline(context(caller, query.herd()), query).run();
+        return new QueryPipeline(context(caller, query.herd()), discovery, environmentReader, query)
+                .run();
     }
 
     @Override

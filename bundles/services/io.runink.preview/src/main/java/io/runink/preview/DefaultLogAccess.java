@@ -8,7 +8,6 @@ import io.runink.api.error.Problem;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.json.Json;
-import io.runink.preview.table.TableSelection;
 import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.ProblemDetail;
@@ -21,6 +20,11 @@ import io.runink.service.preview.DatasetPreview.ExternalDataset;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.DatabaseUri;
+import io.runink.servicekit.dataset.ExternalCatalog;
+import io.runink.servicekit.dataset.ResolvedDataset;
+import io.runink.servicekit.dataset.TableSelection;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.spi.change.ChangeConnector;
@@ -156,7 +160,7 @@ public final class DefaultLogAccess implements LogAccess {
         options.put(
                 LogWork.OPTION,
                 List.of(Base64.getEncoder().encodeToString(Json.bytes(call.work()))));
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             InternalPipeline pipeline =
                     new InternalPipeline(
                             context, call.herd(), InternalPurpose.PREVIEW, scratch.path());

@@ -53,7 +53,7 @@ public final class DefaultRowRemoval implements RowRemoval {
                         ErasureWork.TABLES,
                         List.of(Base64.getEncoder().encodeToString(Json.bytes(work))));
         ServiceContext context = new ServiceContext(services, caller);
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             InternalPipeline pipeline =
                     new InternalPipeline(
                             context, tables.herd(), InternalPurpose.ERASURE, scratch.path());
@@ -109,7 +109,7 @@ public final class DefaultRowRemoval implements RowRemoval {
         Map<String, List<String>> sink = new TreeMap<>(copy.sink().options());
         sink.keySet().removeAll(List.of("mode", "partition"));
         ServiceContext context = new ServiceContext(services, caller);
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             // A run that writes elsewhere would count as a pipeline of the herd.
             Path out = scratch.path().resolve("copy");
             RunReport.Rows rows =

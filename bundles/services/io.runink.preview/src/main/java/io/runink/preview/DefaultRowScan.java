@@ -4,6 +4,8 @@ import io.runink.service.Caller;
 import io.runink.service.preview.RowScan;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import java.util.List;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;

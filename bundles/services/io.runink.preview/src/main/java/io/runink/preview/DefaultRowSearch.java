@@ -14,6 +14,9 @@ import io.runink.service.preview.RowSearch;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.ServiceStore;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
@@ -141,7 +144,7 @@ public final class DefaultRowSearch implements RowSearch {
                                 digest(salt + RowSearch.foldCase(value.text())),
                                 digest(salt + value.text()),
                                 Integer.toString(search.rowsMax())));
-        List<Found> positions = positions(context, result);
+        List<Found> positions = positions(context.files(), new PastRuns(context), result);
         List<Found> exact = new ArrayList<>();
         List<Found> otherCase = new ArrayList<>();
         for (int i = 0; i < positions.size(); i++) {
@@ -169,10 +172,11 @@ public final class DefaultRowSearch implements RowSearch {
                 .formatted(RowSearch.literal(ColumnNames.sourceName(column)), value.type());
     }
 
-    private static List<Found> positions(ServiceContext context, AdHocPipeline.Result result) {
+    private static List<Found> positions(
+            ServiceStore store, PastRuns pastRuns, AdHocPipeline.Result result) {
         String run = result.report().run();
         try {
-            RowIndex index = new PastRuns(context).rowIndex(run);
+            RowIndex index = pastRuns.rowIndex(run);
             List<InputFile> files = index.inputs();
             List<Found> found = new ArrayList<>();
             Node sink = result.dag().nodes(Node.Sink.class).findFirst().orElseThrow();
@@ -187,7 +191,7 @@ public final class DefaultRowSearch implements RowSearch {
                         }
                         return true;
                     });
-            context.files().delete(index.file());
+            store.delete(index.file());
             if (found.size() != result.rows().size()) {
                 throw new IOException("it does not cover all rows that were found");
             }

@@ -14,6 +14,8 @@ import io.runink.service.preview.WrittenRows;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class DefaultWrittenRows implements WrittenRows {
         RunRecord run = query.run();
         context.require(Action.RUN_START, run.herd());
         RunReport.Output written = written(run, query.output());
-        Path jar = DagStore.fetched(context, run.dagDigest());
+        Path jar = DagStore.fetched(context.kernel(), context.files(), run.dagDigest());
         Dag dag = context.compiler().open(jar.toString(), jar).orThrow().dag();
         if (!(dag.node(written.name()) instanceof Node.Sink sink)) {
             throw new IllegalStateException("the run belongs to another DAG");

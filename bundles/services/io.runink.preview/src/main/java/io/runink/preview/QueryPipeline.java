@@ -4,11 +4,16 @@ import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Problem;
-import io.runink.preview.scenario.ScenarioTags;
+import io.runink.api.herd.EnvironmentReader;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.DatasetPreview.SqlQuery;
 import io.runink.service.preview.DatasetRows;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ExternalCatalog;
+import io.runink.servicekit.dataset.FormatDetector;
+import io.runink.servicekit.dataset.ResolvedDataset;
+import io.runink.servicekit.dataset.ScenarioTags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,9 +21,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Runs a SELECT statement over datasets in a slice. Sensitive columns are not read. */
-record QueryPipeline(ServiceContext context, SqlQuery query) {
+record QueryPipeline(
+        ServiceContext context,
+        Supplier<Discovery> discovery,
+        Supplier<EnvironmentReader> environmentReader,
+        SqlQuery query) {
 
     /** Rows from which the types of columns are inferred. */
     private static final long INFERENCE_ROWS = 100_000;
@@ -94,8 +104,9 @@ record QueryPipeline(ServiceContext context, SqlQuery query) {
             Map<String, List<String>> given,
             String table,
             List<Problem> warnings) {
-        Discovery discovery = context.need(Discovery.class);
-        SensitiveColumns.Found sensitive = new SensitiveColumns(context).of(address);
+
+        SensitiveColumns.Found sensitive =
+                new SensitiveColumns(context, environmentReader).of(address);
         if (!address.files()) {
             List<DeclaredColumn> declared = ExternalCatalog.columns(pipeline, address, given);
             if (!declared.isEmpty()) {
@@ -104,7 +115,7 @@ record QueryPipeline(ServiceContext context, SqlQuery query) {
                                 .filter(it -> !sensitive.matches(it.name()))
                                 .map(DeclaredColumn::withoutRules)
                                 .toList();
-                return discovery.propose(new Discovery.Schema(table, given, columns));
+                return discovery.get().propose(new Discovery.Schema(table, given, columns));
             }
         }
         FormatDetector.Detected detected =
@@ -115,7 +126,7 @@ record QueryPipeline(ServiceContext context, SqlQuery query) {
                 .filter(it -> !it.code().equals("RNK-SOURCE-009"))
                 .map(AdHocPipeline::forCommandLine)
                 .forEach(warnings::add);
-        return discovery.propose(detected.describe(table, readable(table, detected)));
+        return discovery.get().propose(detected.describe(table, readable(table, detected)));
     }
 
     /** Returns the columns whose values the preview did not hide. */

@@ -13,11 +13,13 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnMarks;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.EnvironmentFile;
+import io.runink.api.herd.EnvironmentReader;
 import io.runink.api.plugin.FileFormats;
 import io.runink.api.run.Bindings;
-import io.runink.service.herd.HerdService;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.EnvironmentFiles;
 import io.runink.servicekit.file.TextFile;
 import io.runink.spi.connector.ColumnNames;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,9 +53,11 @@ final class SensitiveColumns {
     private static final Set<String> LAYOUT = Set.of("header-line", "range", "sheet", "rows");
 
     private final ServiceContext context;
+    private final Supplier<EnvironmentReader> environmentReader;
 
-    SensitiveColumns(ServiceContext context) {
+    SensitiveColumns(ServiceContext context, Supplier<EnvironmentReader> environmentReader) {
         this.context = context;
+        this.environmentReader = environmentReader;
     }
 
     /**
@@ -123,9 +128,11 @@ final class SensitiveColumns {
         if (context.workspace().local()) {
             for (String name : EnvironmentFile.names(context.workspace().root())) {
                 all.add(
-                        context.need(HerdService.class)
-                                .environment(
-                                        context.caller(), new HerdService.EnvironmentName(name))
+                        new EnvironmentFiles(
+                                        context.caller(),
+                                        context.plugins(),
+                                        environmentReader.get())
+                                .read(name)
                                 .environment()
                                 .connections());
             }

@@ -10,6 +10,8 @@ import io.runink.api.error.ExitStatus;
 import io.runink.api.run.RunRequest;
 import io.runink.service.preview.RowRemoval;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.testing.Samples;
 import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;

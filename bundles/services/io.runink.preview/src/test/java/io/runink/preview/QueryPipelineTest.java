@@ -10,6 +10,7 @@ import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.Findings;
 import io.runink.service.preview.DatasetProfile;
 import io.runink.service.preview.DatasetRows;
+import io.runink.servicekit.dataset.FormatDetector;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -12,7 +12,8 @@ import io.runink.api.error.Outcome;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.EnvironmentFile;
-import io.runink.service.herd.HerdService;
+import io.runink.api.herd.EnvironmentReader;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.testing.Samples;
 import io.runink.servicekit.testing.ServiceBench;
 import java.io.IOException;
@@ -91,11 +92,20 @@ final class SensitiveColumnsTest {
                                         "compile",
                                         Outcome.done(compiled))));
         bench.services.add(
-                HerdService.class,
+                EnvironmentReader.class,
                 this,
-                () -> answering(HerdService.class, Map.of("environment", prod)));
+                () ->
+                        answering(
+                                EnvironmentReader.class,
+                                Map.of("environment", Outcome.done(prod))));
         ResolvedDataset file = ResolvedDataset.of("data/prod/a.csv", Map.of(), bench.context());
 
-        assertThat(new SensitiveColumns(bench.context()).of(file).matches("email")).isTrue();
+        assertThat(
+                        new SensitiveColumns(
+                                        bench.context(),
+                                        bench.services.provider().lazy(EnvironmentReader.class))
+                                .of(file)
+                                .matches("email"))
+                .isTrue();
     }
 }

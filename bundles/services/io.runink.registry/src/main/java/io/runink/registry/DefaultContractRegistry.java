@@ -4,16 +4,14 @@ import io.runink.api.access.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.ContractFormats;
+import io.runink.api.contract.ContractReader;
 import io.runink.api.error.Outcome;
+import io.runink.api.evolution.ContractComparer;
 import io.runink.registry.contract.Approvals;
 import io.runink.registry.contract.ContractLookup;
 import io.runink.registry.contract.MaskedContracts;
 import io.runink.registry.contract.RecordedContracts;
-import io.runink.registry.evolution.AcceptedProfile;
 import io.runink.registry.evolution.ContractDiff;
-import io.runink.registry.evolution.ContractDrift;
-import io.runink.registry.evolution.RunAdoption;
-import io.runink.registry.evolution.TableAdoption;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.Page;
@@ -21,7 +19,7 @@ import io.runink.service.ProblemDetail;
 import io.runink.service.registry.ContractDifferences;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.service.registry.ContractVersion;
-import io.runink.service.registry.DriftReport;
+import io.runink.service.registry.DriftService;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TextFile;
@@ -33,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
@@ -44,10 +43,16 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultContractRegistry implements ContractRegistry {
 
     private final Services services;
+    private final Supplier<ContractReader> contractReader;
+    private final Supplier<ContractFormats> formats;
+    private final Supplier<ContractComparer> comparer;
 
     @Activate
     public DefaultContractRegistry(@Reference Services services) {
         this.services = services;
+        this.contractReader = services.lazy(ContractReader.class);
+        this.formats = services.lazy(ContractFormats.class);
+        this.comparer = services.lazy(ContractComparer.class);
     }
 
     private ServiceContext context(Caller caller) {
@@ -110,7 +115,7 @@ public final class DefaultContractRegistry implements ContractRegistry {
             Caller caller, ContractFileExport request, UnaryOperator<ContractFile> derive) {
         List<InputFile> files =
                 Stream.concat(Stream.of(request.file()), request.others().stream()).toList();
-        ContractLookup lookup = new ContractLookup(context(caller), "");
+        ContractLookup lookup = new ContractLookup(context(caller), contractReader, "");
         return convert(
                 caller,
                 request.format(),
@@ -151,35 +156,18 @@ public final class DefaultContractRegistry implements ContractRegistry {
         ServiceContext context = context(caller);
         // A user who may not read any contract must not use the node's resources.
         context.requireSomewhere(Action.CONTRACT_READ);
-        Outcome.Done<String> done =
-                context.done(conversion.apply(context.need(ContractFormats.class)));
+        Outcome.Done<String> done = context.done(conversion.apply(formats.get()));
         return new ConvertedContract(format, null, done.value(), ProblemDetail.of(done.warnings()));
     }
 
     @Override
     public ContractDifferences diff(Caller caller, DiffRequest request) {
-        return ContractDiff.of(context(caller), request);
+        return ContractDiff.of(context(caller), comparer, contractReader, request);
     }
 
     @Override
-    public DriftReport drift(Caller caller, DriftRequest request) {
-        return new ContractDrift(context(caller), request, request.herd()).detect();
-    }
-
-    @Override
-    public RunDrift driftOfRun(Caller caller, DriftRequest request) {
-        return new RunAdoption(context(caller), request).detect();
-    }
-
-    @Override
-    public AddedTables adoptTables(Caller caller, DriftRequest request) {
-        return new TableAdoption(context(caller), request).add();
-    }
-
-    @Override
-    public ProfileChange forgetValues(Caller caller, ProfileColumns request) {
-        return new ProfileChange(
-                new AcceptedProfile(context(caller), request.herd(), request.contract())
-                        .removeValues(request.columns()));
+    public Contract find(Caller caller, DriftService.DriftRequest request) {
+        return new ContractLookup(context(caller), contractReader, request.herd())
+                .find(request.contract(), "");
     }
 }

@@ -4,6 +4,10 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
+import io.runink.api.evolution.ContractComparer;
+import io.runink.api.evolution.ContractProver;
+import io.runink.api.lineage.PipelineEvents;
+import io.runink.api.plan.Planner;
 import io.runink.api.run.RunOrigin;
 import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
@@ -15,6 +19,7 @@ import io.runink.registry.explain.DagExplainer;
 import io.runink.service.Caller;
 import io.runink.service.Picture;
 import io.runink.service.ServiceError;
+import io.runink.service.cluster.EngineLookup;
 import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagDescription;
 import io.runink.service.registry.DagRegistry;
@@ -28,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -37,10 +43,20 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultDagRegistry implements DagRegistry {
 
     private final Services services;
+    private final Supplier<ContractComparer> comparer;
+    private final Supplier<PipelineEvents> events;
+    private final Supplier<ContractProver> prover;
+    private final Supplier<EngineLookup> engines;
+    private final Supplier<Planner> planner;
 
     @Activate
     public DefaultDagRegistry(@Reference Services services) {
         this.services = services;
+        this.comparer = services.lazy(ContractComparer.class);
+        this.events = services.lazy(PipelineEvents.class);
+        this.prover = services.lazy(ContractProver.class);
+        this.engines = services.lazy(EngineLookup.class);
+        this.planner = services.lazy(Planner.class);
     }
 
     private ServiceContext context(Caller caller) {
@@ -58,6 +74,8 @@ public final class DefaultDagRegistry implements DagRegistry {
         Registration result =
                 DagRecorder.register(
                         context(caller),
+                        comparer,
+                        events,
                         compiled.dag(),
                         compiled.digest(),
                         () -> new DagStore(services.kernel().home()).put(compiled));
@@ -67,7 +85,7 @@ public final class DefaultDagRegistry implements DagRegistry {
 
     @Override
     public RecordedDag upload(Caller caller, DagUpload request) {
-        return DagUploads.record(context(caller), request);
+        return DagUploads.record(context(caller), comparer, events, request);
     }
 
     @Override
@@ -77,12 +95,12 @@ public final class DefaultDagRegistry implements DagRegistry {
 
     @Override
     public ResolvedDatasets datasets(Caller caller, DatasetOverrides request) {
-        return Overrides.resolve(context(caller), request);
+        return Overrides.resolve(context(caller).workspace(), context(caller).plugins(), request);
     }
 
     @Override
     public AdmittedDag admit(Caller caller, AdmissionRequest request) {
-        List<Problem> warnings = DagRecorder.admit(context(caller), request, null);
+        List<Problem> warnings = DagRecorder.admit(context(caller), comparer, request, null);
         caller.listener().warn(warnings);
         return new AdmittedDag(warnings);
     }
@@ -93,7 +111,12 @@ public final class DefaultDagRegistry implements DagRegistry {
         DagArchive archive = request.archive();
         Admission admission =
                 Admission.check(
-                        context(caller), archive.dag(), archive.digest(), destination, false);
+                        context(caller),
+                        comparer,
+                        archive.dag(),
+                        archive.digest(),
+                        destination,
+                        false);
         admission.record();
         return new AdmittedDag(admission.warnings());
     }
@@ -135,7 +158,7 @@ public final class DefaultDagRegistry implements DagRegistry {
 
     @Override
     public DagDescription describe(Caller caller, DagQuery request) {
-        return new DagExplainer(context(caller), request).describe();
+        return new DagExplainer(context(caller), prover, engines, planner, request).describe();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.runink.registry;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.log.DecisionLog;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -28,10 +30,12 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultProtectionQueries implements ProtectionQueries {
 
     private final Services services;
+    private final Supplier<DecisionLog> decisionLog;
 
     @Activate
     public DefaultProtectionQueries(@Reference Services services) {
         this.services = services;
+        this.decisionLog = services.lazy(DecisionLog.class);
     }
 
     @Override
@@ -43,11 +47,12 @@ public final class DefaultProtectionQueries implements ProtectionQueries {
         ServiceContext located = origin == null ? context : context.at(Path.of(origin.workspace()));
         BoundDatasets datasets =
                 BoundDatasets.of(
-                        located,
+                        new DatasetUris(located),
                         Bindings.of(run).partitioned("").effective(dag),
                         origin == null ? Set.of() : origin.outputs().keySet());
         Map<String, String> uris = new DatasetUris(located).of(Bindings.of(run).effective(dag));
-        ProtectionReport report = new ProtectionReport(context, run.herd(), dag, datasets);
+        ProtectionReport report =
+                new ProtectionReport(context, decisionLog, run.herd(), dag, datasets);
         return new Protections(
                 dag.nodes(Node.Sink.class)
                         .filter(it ->

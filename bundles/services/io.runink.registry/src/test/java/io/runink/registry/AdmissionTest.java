@@ -1,9 +1,9 @@
 package io.runink.registry;
 
-import static io.runink.registry.RegistryFixture.HERD;
-import static io.runink.registry.RegistryFixture.dag;
-import static io.runink.registry.RegistryFixture.exempt;
-import static io.runink.registry.RegistryFixture.person;
+import static io.runink.servicekit.testing.RegistryFixture.HERD;
+import static io.runink.servicekit.testing.RegistryFixture.dag;
+import static io.runink.servicekit.testing.RegistryFixture.exempt;
+import static io.runink.servicekit.testing.RegistryFixture.person;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +29,7 @@ import io.runink.service.registry.ContractRegistry;
 import io.runink.service.registry.ContractVersion;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.PipelineSource;
+import io.runink.servicekit.testing.RegistryFixture;
 import io.runink.servicekit.testing.Samples;
 import io.runink.support.home.PartFile;
 import java.io.IOException;

@@ -1,11 +1,12 @@
 package io.runink.registry;
 
-import static io.runink.registry.RegistryFixture.dag;
-import static io.runink.registry.RegistryFixture.person;
+import static io.runink.servicekit.testing.RegistryFixture.dag;
+import static io.runink.servicekit.testing.RegistryFixture.person;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.dag.Dag;
+import io.runink.servicekit.testing.RegistryFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

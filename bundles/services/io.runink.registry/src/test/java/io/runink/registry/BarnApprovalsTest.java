@@ -1,8 +1,8 @@
 package io.runink.registry;
 
-import static io.runink.registry.RegistryFixture.HERD;
-import static io.runink.registry.RegistryFixture.dag;
-import static io.runink.registry.RegistryFixture.person;
+import static io.runink.servicekit.testing.RegistryFixture.HERD;
+import static io.runink.servicekit.testing.RegistryFixture.dag;
+import static io.runink.servicekit.testing.RegistryFixture.person;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +20,7 @@ import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.json.ContractHash;
 import io.runink.service.registry.ContractRegistry.ContractRef;
 import io.runink.servicekit.testing.FakeReplica;
+import io.runink.servicekit.testing.RegistryFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

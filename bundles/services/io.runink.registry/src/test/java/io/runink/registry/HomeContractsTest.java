@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.contract.Contract;
 import io.runink.service.herd.HerdService;
 import io.runink.service.workspace.HomeContracts;
+import io.runink.servicekit.testing.RegistryFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,26 +1,24 @@
 package io.runink.registry;
 
-import static io.runink.registry.RegistryFixture.HERD;
-import static io.runink.registry.RegistryFixture.dag;
-import static io.runink.registry.RegistryFixture.person;
+import static io.runink.servicekit.testing.RegistryFixture.HERD;
+import static io.runink.servicekit.testing.RegistryFixture.dag;
+import static io.runink.servicekit.testing.RegistryFixture.person;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.access.Principal;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
-import io.runink.api.evolution.Comparison;
-import io.runink.api.evolution.DriftDetector;
 import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.PageRequest;
-import io.runink.service.preview.ArrivedData;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.service.registry.ContractRegistry.ContractRef;
 import io.runink.service.registry.ContractVersion;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.PipelineSource;
+import io.runink.servicekit.testing.RegistryFixture;
 import io.runink.servicekit.testing.Samples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -148,31 +146,6 @@ final class RegistryAccessTest {
                                 bench.user("bob"), new DagRegistry.DagUpload(Samples.DIGEST, jar)))
                 .hasMessageContaining("a dataset of 'task'")
                 .hasMessageNotContaining("result");
-    }
-
-    @Test
-    void acceptingAProfileIsInTheDecisionLog() {
-        DriftDetector.Arrived arrived =
-                new DriftDetector.Arrived(
-                        0, 0, List.of(), new TreeMap<>(), List.of(), List.of(), List.of());
-        bench.services.add(ArrivedData.class, this, () -> (_, _) -> arrived);
-        bench.services.add(
-                DriftDetector.class,
-                this,
-                () ->
-                        (contract, _) ->
-                                new DriftDetector.Report(
-                                        List.of(), contract, "", new Comparison(List.of())));
-        ContractRegistry.ContractSource person =
-                new ContractRegistry.ContractSource("person", null);
-
-        bench.contracts.drift(
-                bench.user("bob"),
-                new ContractRegistry.DriftRequest(
-                        "", person, "in.csv", "", Map.of(), null, true, false));
-
-        assertThat(bench.home.resolve("profiles/person.json")).exists();
-        assertThat(bench.decisions()).containsExactly("bob run.start true");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.runink.registry;
 
-import static io.runink.registry.RegistryFixture.HERD;
-import static io.runink.registry.RegistryFixture.person;
+import static io.runink.servicekit.testing.RegistryFixture.HERD;
+import static io.runink.servicekit.testing.RegistryFixture.person;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +11,7 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.servicekit.testing.RegistryFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

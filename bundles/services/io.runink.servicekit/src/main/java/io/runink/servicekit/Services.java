@@ -7,6 +7,8 @@ import io.runink.service.ServiceError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -56,6 +58,13 @@ public final class Services {
      */
     public <T> Supplier<T> lazy(Class<T> type) {
         return () -> need(type);
+    }
+
+    /** Like {@link #lazy(Class)}, for the one of several services that has a key. */
+    public <T, K> Function<K, T> lazy(Class<T> type, BiPredicate<T, K> has) {
+        return key ->
+                lookup.await(type, it -> has.test(it, key), TIMEOUT)
+                        .orElseThrow(() -> missing(type));
     }
 
     /** See {@link ServiceLookup#client}. */

@@ -148,7 +148,7 @@ final class AccessControlTest {
     void theOwnerCanChangeASettingWithoutTheBarn() {
         rejectCommands("RNK-BARN-001");
 
-        new AccessControl(bench.context().services())
+        new AccessControl(bench.services.provider())
                 .recordOwnerChange(bench.caller(), Action.NODE_WRITE, "*", "config:a/b");
 
         assertThat(bench.warnings).extracting(Problem::code).containsExactly("RNK-CLI-081");

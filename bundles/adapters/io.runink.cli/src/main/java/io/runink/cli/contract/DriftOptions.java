@@ -7,7 +7,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.quarantine.QuarantineService.RejectedRowsQuery;
 import io.runink.service.quarantine.QuarantineService.RowFilter;
-import io.runink.service.registry.ContractRegistry;
+import io.runink.service.registry.DriftService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,16 +83,15 @@ final class DriftOptions {
                     "use one with --run ID --adopt; review new tables before you apply them");
         }
         String herd = filter.herd;
-        ContractRegistry registry = session.need(ContractRegistry.class);
+        DriftService drift = session.need(DriftService.class);
         DriftScreen screen = new DriftScreen(session.console());
         if (contract.isEmpty()) {
-            var all = registry.driftOfRun(session.caller(), request(session.folders(), herd));
+            var all = drift.driftOfRun(session.caller(), request(session.folders(), herd));
             for (String file : all.goldens()) {
                 session.console().diagnostics().line("Added the new columns to " + file + ".");
             }
             if (tables) {
-                var added =
-                        registry.adoptTables(session.caller(), request(session.folders(), herd));
+                var added = drift.adoptTables(session.caller(), request(session.folders(), herd));
                 added.notes().forEach(session.console().diagnostics()::line);
             }
             if (apply) {
@@ -101,13 +100,13 @@ final class DriftOptions {
             session.console().answer(all, () -> screen.print(all.sources(), all.replay()));
             return adopt || all.sources().stream().allMatch(it -> it.drifts().isEmpty()) ? 0 : 1;
         }
-        var report = registry.drift(session.caller(), request(session.folders(), herd));
+        var report = drift.drift(session.caller(), request(session.folders(), herd));
         session.console().answer(report, () -> screen.print(List.of(report), report.replay()));
         return inPlace || report.drifts().isEmpty() ? 0 : 1;
     }
 
     /** Deploys first, so that the pipelines that a replay triggers have the new contracts. */
-    private static int apply(Session session, CommandRunner runner, ContractRegistry.RunDrift all) {
+    private static int apply(Session session, CommandRunner runner, DriftService.RunDrift all) {
         if (session.selected().filter(it -> it.herd().equals(all.herd())).isEmpty()) {
             throw ServiceError.WRONG_USAGE.exception(
                     "the contracts are up to date, but were not applied",
@@ -133,11 +132,11 @@ final class DriftOptions {
         return status;
     }
 
-    private ContractRegistry.DriftRequest request(Folders folders, String herd) {
+    private DriftService.DriftRequest request(Folders folders, String herd) {
         Map<String, List<String>> given = new TreeMap<>();
         with.forEach((key, value) -> given.put(key, List.of(value)));
         var source = DiffOptions.source(folders, contract);
-        return new ContractRegistry.DriftRequest(
+        return new DriftService.DriftRequest(
                 herd, source, uri, run, given, rows, accept, adopt, inPlace);
     }
 }

@@ -13,9 +13,10 @@ import io.runink.service.preview.PipelineGenerator;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
 import io.runink.service.preview.PipelineGenerator.GeneratedPipeline;
 import io.runink.service.preview.PipelineGenerator.GeneratedPipelines;
-import io.runink.service.preview.PipelineGenerator.GeneratedProject;
 import io.runink.service.preview.PipelineGenerator.GeneratedReplication;
 import io.runink.service.preview.PipelineGenerator.Generation;
+import io.runink.service.preview.ProjectImporter;
+import io.runink.service.preview.ProjectImporter.GeneratedProject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,11 +99,13 @@ public final class NewCommand implements Callable<Integer> {
     public Integer call() {
         PipelineGenerator generator = session.need(PipelineGenerator.class);
         var options = replication.request(source.locate(files.getFirst()), notation, mask);
-        var directory = new PipelineGenerator.ProjectGeneration(options, session.environment());
+        var directory = new ProjectImporter.ProjectGeneration(options, session.environment());
         GeneratedProject project =
                 files.size() > 1
                         ? null
-                        : generator.project(session.caller(), directory).orElse(null);
+                        : session.need(ProjectImporter.class)
+                                .project(session.caller(), directory)
+                                .orElse(null);
         if (project != null) {
             return session.answer(project, () -> print(project));
         }

@@ -10,8 +10,8 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
-import io.runink.service.plan.PlanService;
 import io.runink.service.registry.DagRegistry;
+import io.runink.servicekit.deploy.Admissions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,14 +64,14 @@ final class RedirectedSinkTest {
         bench.enforcePolicies();
         scratch("wh");
         Herd next = bench.bundle().herd(bench.cli.services.need(Barn.class).image());
-        var request = new PlanService.NextEnvironment(next, Set.of());
+        Admissions admissions = bench.cli.services.need(Admissions.class);
 
         assertThatThrownBy(() ->
                         bench.plans
                                 .evaluate(bench.cli.caller(), bench.bundle(), false)
                                 .requireClean())
                 .hasMessageContainingAll("RNK-CLI-037", "the dataset of sink 'out'");
-        assertThatThrownBy(() -> bench.plans.admitEnvironment(bench.cli.caller(), request))
+        assertThatThrownBy(() -> admissions.admitEnvironment(bench.cli.caller(), next, Set.of()))
                 .hasMessageContainingAll("RNK-CLI-037", "the dataset of sink 'out'");
     }
 

@@ -19,7 +19,6 @@ import io.runink.service.registry.ContractRegistry.ContractList;
 import io.runink.service.registry.ContractRegistry.ContractQuery;
 import io.runink.service.registry.ContractRegistry.ContractRef;
 import io.runink.service.registry.ContractRegistry.ConvertedContract;
-import io.runink.service.registry.ContractRegistry.DriftRequest;
 import io.runink.service.registry.ContractRegistry.RecordedVersions;
 import io.runink.service.registry.DagDescription;
 import io.runink.service.registry.DagRegistry;
@@ -27,6 +26,8 @@ import io.runink.service.registry.DagRegistry.DagQuery;
 import io.runink.service.registry.DagRegistry.DagUpload;
 import io.runink.service.registry.DagRegistry.RecordedDag;
 import io.runink.service.registry.DriftReport;
+import io.runink.service.registry.DriftService;
+import io.runink.service.registry.DriftService.DriftRequest;
 import io.runink.service.registry.PipelineSource;
 import io.runink.web.operation.Operation;
 import io.runink.web.operation.Resource;
@@ -162,7 +163,7 @@ final class RegistryRoutes {
                                     ContractRegistry::approve,
                                     ContractRef.class,
                                     ApprovedContract.class),
-                    CONTRACTS
+                    new Resource<>("contracts", DriftService.class)
                             .post(
                                     "contracts/{id}/drift",
                                     "detectContractDrift",
@@ -170,7 +171,7 @@ final class RegistryRoutes {
                             .accepts("herd", "run*")
                             .calls(
                                     RUN_START,
-                                    ContractRegistry::drift,
+                                    DriftService::drift,
                                     DriftRequest.class,
                                     DriftReport.class));
 

@@ -187,16 +187,10 @@ public final class OutputCommit {
     public void replicate(
             RunReplica replica, List<SliceStatus> slices, Supplier<RunReport> known, Runnable index)
             throws InterruptedException {
-        if (replica.active()) {
-            replica.prepare(
-                    assignment,
-                    () -> {
-                        index.run();
-                        queues.store(assignment.run(), known.get(), publications(slices));
-                    });
-        } else {
-            index.run();
-        }
+        replica.prepare(
+                assignment,
+                index,
+                () -> queues.store(assignment.run(), known.get(), publications(slices)));
     }
 
     /**

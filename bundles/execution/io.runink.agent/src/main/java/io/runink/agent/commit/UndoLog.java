@@ -11,6 +11,7 @@ import io.runink.api.slice.SinkTask;
 import io.runink.json.Json;
 import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -56,7 +57,8 @@ public final class UndoLog {
 
     /** Returns whether entries are replicated, and so undone by an {@link AttemptSweeper}. */
     public boolean shared() {
-        return replica.active();
+        // Every node sweeps, because each may be the only one that reaches a system.
+        return replica.duty(() -> true) == HomeStore.Duty.ALL;
     }
 
     /** Lets all nodes undo an attempt that this node no longer executes. */

@@ -6,6 +6,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.support.Sha256;
+import io.runink.support.home.HomeStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -229,16 +230,20 @@ public final class FileFetcher {
         return lines;
     }
 
-    /** Tries the other nodes in turn. */
     private void bring(Wanted wanted) {
-        if (wanted.kind() != Kind.BUILD && replica.active()) {
-            try {
-                var _ = replica.sync();
-            } catch (RuninkException e) {
-                LOG.debug("'{}' was not replicated to this node", wanted.name(), e);
-            }
+        if (wanted.kind() == Kind.BUILD) {
+            askPeers(wanted);
             return;
         }
+        try {
+            HomeStore.of(replica).fetch(() -> askPeers(wanted));
+        } catch (RuninkException e) {
+            LOG.debug("'{}' was not replicated to this node", wanted.name(), e);
+        }
+    }
+
+    /** Tries the other nodes in turn. */
+    private void askPeers(Wanted wanted) {
         NodeLink nodes = link.get();
         if (nodes == null) {
             return;

@@ -11,6 +11,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.HomeStore;
 import io.runink.support.home.PartFile;
 import io.runink.support.run.KeyTracking;
 import java.io.IOException;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * index before the commit, and lineage and logs before the end. Does nothing unless the replica is
  * active.
  */
-public final class RunReplica {
+public final class RunReplica implements HomeStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunReplica.class);
 
@@ -64,13 +65,14 @@ public final class RunReplica {
         this.replica = replica;
     }
 
-    public boolean active() {
-        return replica.active();
+    @Override
+    public HomeReplica replica() {
+        return replica;
     }
 
     /** Returns the node name that this node's output files have; empty if they have none. */
     public String writer() {
-        return active() ? barn.node() : "";
+        return writer(barn.node());
     }
 
     /**
@@ -79,7 +81,7 @@ public final class RunReplica {
      * @param continued whether an earlier attempt may have published files, which this one extends
      */
     public void begin(Assignment attempt, boolean continued) {
-        if (!active()) {
+        if (!replica.active()) {
             return;
         }
         AttemptLog log = AttemptLog.fromNow(home, attempt, barn.node());
@@ -110,16 +112,23 @@ public final class RunReplica {
     }
 
     /**
-     * Publishes an attempt's rejected rows and row index. If it has none, those of an earlier
-     * attempt are deleted.
+     * Stores an attempt's row index, and publishes it with the rejected rows, so that they survive
+     * this node once the run is committed or held. Those of an earlier attempt are deleted.
      *
-     * @param write the action that stores them in the home
+     * @param index the action that stores the row index in the home
+     * @param rejected the action that stores the rejected rows before the commit does
      * @throws RuninkException if they are not published, in which case the run must not commit
      */
-    public void prepare(Assignment attempt, Runnable write) throws InterruptedException {
+    public void prepare(Assignment attempt, Runnable index, Runnable rejected)
+            throws InterruptedException {
+        if (!replica.active()) {
+            index.run();
+            return;
+        }
         List<Path> files = rows(attempt.run());
         delete(files);
-        write.run();
+        index.run();
+        rejected.run();
         publish(files, attempt);
         prepared.add(attempt.run());
     }
@@ -131,7 +140,7 @@ public final class RunReplica {
      * @param event the action that adds the event to the lineage
      */
     public void finish(Assignment attempt, Runnable event) {
-        if (!active()) {
+        if (!replica.active()) {
             event.run();
             return;
         }
@@ -180,7 +189,7 @@ public final class RunReplica {
 
     private void withdraw(String id) {
         try {
-            BarnImage image = active() ? barn.image() : BarnImage.EMPTY;
+            BarnImage image = replica.active() ? barn.image() : BarnImage.EMPTY;
             RunRecord run = image.runs().get(id);
             if (run != null
                     && !Facts.restricts(barn.node(), image)

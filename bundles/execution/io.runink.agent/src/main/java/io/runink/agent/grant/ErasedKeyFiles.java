@@ -14,6 +14,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.support.erasure.DigestKey;
 import io.runink.support.erasure.ErasedKeys;
 import io.runink.support.erasure.Suppression;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,12 +56,7 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
             return Optional.empty();
         }
         boolean internal = origin != null && InternalPurpose.of(origin.again()).isPresent();
-        // A node deletes its copy before it fetches a replacement, so an absence is checked again.
-        return read(run.herd(), dag, uris, internal)
-                .or(() ->
-                        replica.active()
-                                ? read(run.herd(), dag, uris, internal)
-                                : Optional.empty());
+        return HomeStore.of(replica).find(() -> read(run.herd(), dag, uris, internal));
     }
 
     /** Returns a warning for each source that may load erased persons unnoticed. */

@@ -13,6 +13,7 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,8 +119,9 @@ public final class ClusterOutput implements RunOutputs {
         Function<String, Query> query = node -> new Query(run, step, of(positions, node), tail);
         Map<String, CompletableFuture<Part>> parts = new TreeMap<>();
         Set<String> unreachable = new ConcurrentSkipListSet<>();
-        boolean replicated = replica.active();
-        if (replicated) {
+        // A home has the output of other nodes only if its files are named by their writer.
+        boolean named = !HomeStore.of(replica).writer(self).isEmpty();
+        if (named) {
             for (String writer : writers(run, unreachable)) {
                 String node = writer.isEmpty() ? UNNAMED : writer;
                 parts.put(node, stored(writer, query.apply(node)));
@@ -128,7 +130,7 @@ public final class ClusterOutput implements RunOutputs {
             parts.put(self, stored("", query.apply(self)));
         }
         NodeLink nodes = link;
-        if (nodes != null && !(replicated && finished.test(run))) {
+        if (nodes != null && !(named && finished.test(run))) {
             for (String node : trusted.apply(run, nodes.others())) {
                 CompletableFuture<Part> copy = parts.get(node);
                 parts.put(

@@ -5,6 +5,7 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeResponder;
 import io.runink.json.Json;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ public final class OutputResponder implements NodeResponder {
     @Activate
     public OutputResponder(
             @Reference KernelInfo kernel, @Reference Barn barn, @Reference HomeReplica replica) {
-        this(kernel.home(), () -> replica.active() ? barn.node() : "");
+        this(kernel.home(), () -> HomeStore.of(replica).writer(barn.node()));
     }
 
     /** Serves the files of one {@link Segment#node}. */

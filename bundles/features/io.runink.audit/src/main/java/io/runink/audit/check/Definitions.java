@@ -10,12 +10,12 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.herd.Herd;
-import io.runink.api.herd.HerdReader;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.run.Bindings;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.Tag;
 import io.runink.api.scenario.WorkflowStep;
+import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.ProblemDetail;
 import io.runink.service.access.PolicyService;
@@ -24,7 +24,6 @@ import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCompiler.CompiledWorkspace;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
 import io.runink.service.workspace.WorkspaceFiles;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TextFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,8 @@ final class Definitions {
     /** The herd that a home creates for its first run if none is registered. */
     private static final String DEFAULT_HERD = "default";
 
-    private final ServiceContext context;
+    private final Caller caller;
+    private final CheckServices services;
     private final WorkspaceFiles files;
     private final Results results;
     private final Map<String, Herd> herds = new TreeMap<>();
@@ -49,8 +49,9 @@ final class Definitions {
     /** The herd of each policy, by file. */
     private final Map<String, String> policies = new TreeMap<>();
 
-    Definitions(ServiceContext context, WorkspaceFiles files, Results results) {
-        this.context = context;
+    Definitions(Caller caller, CheckServices services, WorkspaceFiles files, Results results) {
+        this.caller = caller;
+        this.services = services;
         this.files = files;
         this.results = results;
         files.herds().forEach(it -> results.attempt(CheckKind.HERD, it, "", () -> readHerd(it)));
@@ -61,11 +62,11 @@ final class Definitions {
     }
 
     private String text(String file) {
-        return TextFile.read(context.workspace().root().resolve(file), file);
+        return TextFile.read(caller.workspace().root().resolve(file), file);
     }
 
     private void readHerd(String file) {
-        Herd herd = context.need(HerdReader.class).read(file, text(file)).orThrow();
+        Herd herd = services.herdReader().get().read(file, text(file)).orThrow();
         // The compiler and the environments use herd/NAME.herd.
         if (file.equals("herd/" + herd.name() + ".herd") || !herds.containsKey(herd.name())) {
             herds.put(herd.name(), herd);
@@ -77,8 +78,7 @@ final class Definitions {
         String name = file.substring("environments/".length(), file.length() - ".toml".length());
         environments.put(
                 name,
-                context.need(HerdService.class)
-                        .environment(context.caller(), new HerdService.EnvironmentName(name)));
+                services.herds().get().environment(caller, new HerdService.EnvironmentName(name)));
         results.add(CheckKind.ENVIRONMENT, file, "", List.of(), List.of());
     }
 
@@ -91,11 +91,10 @@ final class Definitions {
                     file,
                     "",
                     () -> {
-                        PolicyReader reader = context.need(PolicyReader.class);
+                        PolicyReader reader = services.policyReader().get();
                         policies.put(file, reader.read(file, text(file)).orThrow().policy().herd());
                         valid.add(
-                                new InputFile(
-                                        file, () -> context.workspace().root().resolve(file)));
+                                new InputFile(file, () -> caller.workspace().root().resolve(file)));
                     });
         }
         if (valid.isEmpty() || valid.size() < files.policies().size()) {
@@ -103,8 +102,9 @@ final class Definitions {
             return;
         }
         List<ProblemDetail> findings =
-                context.need(PolicyService.class)
-                        .test(context.caller(), new PolicyService.PolicyFiles(valid))
+                services.policies()
+                        .get()
+                        .test(caller, new PolicyService.PolicyFiles(valid))
                         .findings();
         for (String file : files.policies()) {
             List<ProblemDetail> own =
@@ -126,7 +126,7 @@ final class Definitions {
 
     /** Returns the herd that would run a scenario with this {@code @herd}, which may be empty. */
     String herdOf(String tagged) {
-        String selected = tagged.isEmpty() ? context.caller().herd() : tagged;
+        String selected = tagged.isEmpty() ? caller.herd() : tagged;
         if (!selected.isEmpty()) {
             return selected;
         }

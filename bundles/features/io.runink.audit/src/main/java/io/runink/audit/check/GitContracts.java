@@ -5,9 +5,9 @@ import io.runink.api.contract.ContractReader;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
+import io.runink.service.Workspace;
 import io.runink.service.workspace.WorkspaceCheck.EarlierContracts;
 import io.runink.service.workspace.WorkspaceFiles;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.servicekit.file.TextFile;
 import io.runink.servicekit.file.WorkspaceSearch;
@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,23 +45,26 @@ record GitContracts(String revision, List<ContractSet> sets, boolean complete)
     /** Larger source files do not compile. */
     private static final int BYTES_MAX = 1024 * 1024;
 
-    static GitContracts at(ServiceContext context, String revision) {
+    static GitContracts at(
+            Workspace workspace,
+            Supplier<ContractReader> contractReader,
+            Supplier<ScenarioReader> scenarioReader,
+            String revision) {
         try (TemporaryFolder folder = TemporaryFolder.make()) {
             Path root = folder.path();
-            extract(new Git(context.workspace().root()), revision, root);
+            extract(new Git(workspace.root()), revision, root);
             WorkspaceFiles files = WorkspaceSearch.find(root);
             List<Scenario> scenarios = new ArrayList<>();
             boolean parsed = true;
             for (String file : files.scenarios()) {
                 try {
                     String text = TextFile.read(root.resolve(file), file);
-                    scenarios.addAll(context.need(ScenarioReader.class).read(file, text).orThrow());
+                    scenarios.addAll(scenarioReader.get().read(file, text).orThrow());
                 } catch (RuninkException _) {
                     parsed = false;
                 }
             }
-            List<ContractSet> sets =
-                    ContractSet.of(context.need(ContractReader.class), root, files, scenarios);
+            List<ContractSet> sets = ContractSet.of(contractReader.get(), root, files, scenarios);
             return new GitContracts(
                     revision, sets, parsed && sets.stream().allMatch(it -> it.errors().isEmpty()));
         } catch (IOException e) {

@@ -16,6 +16,7 @@ import io.runink.api.parameter.Parameters;
 import io.runink.api.plugin.StepTrait;
 import io.runink.api.run.RunReport;
 import io.runink.api.scenario.Tag;
+import io.runink.api.secret.SecretStore;
 import io.runink.audit.golden.GoldenDirectory;
 import io.runink.audit.golden.GoldenRun;
 import io.runink.audit.golden.KeylessRun;
@@ -32,12 +33,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs golden tests in a temporary home, without external systems or real secrets. */
 record GoldenCheck(
         ServiceContext context,
+        Supplier<Launcher> launcher,
+        Supplier<SecretStore> secretStore,
         @Nullable IsolationLevel isolation,
         Definitions definitions,
         Results results) {
@@ -53,7 +57,7 @@ record GoldenCheck(
             skip(test, "the scenario has no golden test", "see 'runi test --help'");
         } else if (compiled == null) {
             results.blocked(CheckKind.TEST, test.file(), name);
-        } else if (context.services().client()) {
+        } else if (context.client()) {
             skip(test, "the portable client executes no runs", "run 'runi check' on Linux");
         } else if (!context.kernel().temporary()) {
             skip(test, "tests would change this kernel's home", "run 'runi check' from a shell");
@@ -112,7 +116,7 @@ record GoldenCheck(
         DagArchive archive = new DagStore(context.kernel().home()).put(compiled).inHerd(name);
         GoldenRun run =
                 new GoldenRun(context, archive, golden, register(name, warnings), "", parameters);
-        report(test, new KeylessRun(run, folder).run(), warnings);
+        report(test, new KeylessRun(run, secretStore, folder).run(), warnings);
     }
 
     /** Returns whether a node needs more than a test provides. Sinks are always replaced. */
@@ -142,7 +146,7 @@ record GoldenCheck(
         // The default has the policy of a herd that an environment creates.
         Herd herd = definitions.herd(name).orElse(Herd.named(name).within(QUOTA).reusingSlices());
         IsolationLevel level = Objects.requireNonNullElse(isolation, herd.isolation());
-        IsolationLevel strongest = context.need(Launcher.class).strongest();
+        IsolationLevel strongest = launcher.get().strongest();
         // User code never runs inside the kernel unless that was asked for.
         if (isolation == null
                 && strongest.compareTo(level) < 0

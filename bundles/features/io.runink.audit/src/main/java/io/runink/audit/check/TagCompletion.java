@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,16 +31,20 @@ public final class TagCompletion {
     /** Matches a word that starts with an at sign. */
     private static final Pattern WORD = Pattern.compile("@[A-Za-z]*");
 
-    private final Services services;
+    private final Supplier<ScenarioStyle> style;
+    private final Supplier<Plugins> plugins;
+    private final Supplier<ContractFormats> formats;
 
     public TagCompletion(Services services) {
-        this.services = services;
+        this.style = services.lazy(ScenarioStyle.class);
+        this.plugins = services.lazy(Plugins.class);
+        this.formats = services.lazy(ContractFormats.class);
     }
 
     private SortedMap<String, String> words(String uri) {
         SortedMap<String, String> words = new TreeMap<>();
         if (LanguageService.isScenario(uri)) {
-            String reference = services.need(ScenarioStyle.class).reference();
+            String reference = style.get().reference();
             Matcher tags = TAG.matcher(reference);
             while (tags.find()) {
                 words.putIfAbsent(tags.group(1), tags.group(2).strip());
@@ -48,7 +53,7 @@ public final class TagCompletion {
             // These are not checks, so no plugin declares them.
             words.put("Pii", "Marks a column as personal data.");
             words.put("Mask", "Specifies how a column is masked before it reaches a sink.");
-            services.need(Plugins.class).installed().stream()
+            plugins.get().installed().stream()
                     .flatMap(it -> it.checks().stream())
                     .forEach(it -> annotations(it, words));
         }
@@ -94,7 +99,7 @@ public final class TagCompletion {
     public List<CompletionItem> complete(String uri, String text, int line, int character) {
         if (standard(uri)) {
             // The editor filters these by the typed prefix.
-            return services.need(ContractFormats.class).words(text, line, character).stream()
+            return formats.get().words(text, line, character).stream()
                     .map(TagCompletion::item)
                     .toList();
         }
@@ -106,7 +111,7 @@ public final class TagCompletion {
     /** Returns the word at the cursor, if it is documented. */
     public List<CompletionItem> explain(String uri, String text, int line, int character) {
         if (standard(uri)) {
-            return services.need(ContractFormats.class).meaning(text, line, character).stream()
+            return formats.get().meaning(text, line, character).stream()
                     .map(TagCompletion::item)
                     .toList();
         }

@@ -6,15 +6,13 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.evolution.Change;
 import io.runink.api.evolution.Comparison;
-import io.runink.api.evolution.ContractComparer;
 import io.runink.api.evolution.VersionStep;
 import io.runink.json.ContractHash;
+import io.runink.service.Caller;
 import io.runink.service.herd.HerdService;
-import io.runink.service.workspace.HomeContracts;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCheck.CheckRequest;
 import io.runink.service.workspace.WorkspaceCheck.EarlierContracts;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,7 +29,8 @@ final class VersionCheck {
 
     private record Declared(String hash, Location place) {}
 
-    private final ServiceContext context;
+    private final Caller caller;
+    private final CheckServices services;
     private final CheckRequest request;
     private final Definitions definitions;
     private final Results results;
@@ -41,11 +40,13 @@ final class VersionCheck {
     private final Map<List<String>, Declared> seen = new HashMap<>();
 
     VersionCheck(
-            ServiceContext context,
+            Caller caller,
+            CheckServices services,
             CheckRequest request,
             Definitions definitions,
             Results results) {
-        this.context = context;
+        this.caller = caller;
+        this.services = services;
         this.request = request;
         this.definitions = definitions;
         this.results = results;
@@ -70,7 +71,11 @@ final class VersionCheck {
 
     private EarlierContracts earlier() {
         if (!request.since().isEmpty()) {
-            return GitContracts.at(context, request.since());
+            return GitContracts.at(
+                    caller.workspace(),
+                    services.contractReader(),
+                    services.scenarioReader(),
+                    request.since());
         }
         return Objects.requireNonNullElse(request.server(), this::inHome);
     }
@@ -80,8 +85,9 @@ final class VersionCheck {
                 .computeIfAbsent(
                         herd,
                         _ ->
-                                context.need(HomeContracts.class)
-                                        .read(context.caller(), new HerdService.HerdName(herd))
+                                services.homeContracts()
+                                        .get()
+                                        .read(caller, new HerdService.HerdName(herd))
                                         .versions())
                 .stream()
                 .filter(it -> it.id().equals(current.id()))
@@ -148,7 +154,7 @@ final class VersionCheck {
     }
 
     private void compare(Contract before, Contract now, Location place, String name) {
-        Comparison comparison = context.need(ContractComparer.class).compare(before, now);
+        Comparison comparison = services.comparer().get().compare(before, now);
         VersionStep step = comparison.step();
         String origin =
                 request.since().isEmpty()

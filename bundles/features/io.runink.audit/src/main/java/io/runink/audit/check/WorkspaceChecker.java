@@ -1,12 +1,10 @@
 package io.runink.audit.check;
 
 import io.runink.api.contract.ContractLinter;
-import io.runink.api.contract.ContractReader;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.deploy.Settings;
 import io.runink.api.error.Location;
 import io.runink.api.error.Problem;
-import io.runink.api.evolution.ContractComparer;
 import io.runink.api.scenario.ScenarioStyle;
 import io.runink.service.plan.ProjectBundle;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
@@ -33,20 +31,24 @@ import java.util.stream.Stream;
 public final class WorkspaceChecker {
 
     private final ServiceContext context;
+    private final CheckServices services;
     private final CheckRequest request;
     private final Path root;
     private final Results results = new Results();
 
-    public WorkspaceChecker(ServiceContext context, CheckRequest request) {
+    public WorkspaceChecker(ServiceContext context, CheckServices services, CheckRequest request) {
         this.context = context;
+        this.services = services;
         this.request = request;
         this.root = context.workspace().root();
     }
 
     public CheckReport check() {
-        Definitions definitions = new Definitions(context, WorkspaceSearch.find(root), results);
+        Definitions definitions =
+                new Definitions(context.caller(), services, WorkspaceSearch.find(root), results);
         CompiledWorkspace workspace =
-                context.need(WorkspaceCompiler.class)
+                services.workspaceCompiler()
+                        .get()
                         .compile(
                                 context.caller(),
                                 new WorkspaceCompiler.WorkspaceRequest(definitions.masked()));
@@ -56,14 +58,22 @@ public final class WorkspaceChecker {
         definitions.checkNames(workspace);
         List<ContractSet> contracts =
                 ContractSet.of(
-                        context.need(ContractReader.class),
+                        services.contractReader().get(),
                         root,
                         workspace.files(),
                         workspace.scenarios().stream().map(WorkspaceScenario::scenario).toList());
         contractFiles(contracts);
-        new VersionCheck(context, request, definitions, results).check(contracts);
-        new DatasetCheck(context.need(ContractComparer.class), root, results).check(workspace);
-        GoldenCheck tests = new GoldenCheck(context, request.isolation(), definitions, results);
+        new VersionCheck(context.caller(), services, request, definitions, results)
+                .check(contracts);
+        new DatasetCheck(services.comparer().get(), root, results).check(workspace);
+        GoldenCheck tests =
+                new GoldenCheck(
+                        context,
+                        services.launcher(),
+                        services.secretStore(),
+                        request.isolation(),
+                        definitions,
+                        results);
         workspace.scenarios().forEach(tests::check);
         return results.report();
     }
@@ -120,7 +130,7 @@ public final class WorkspaceChecker {
                     .forEach(kind -> results.blocked(kind, file, ""));
             return;
         }
-        ScenarioStyle style = context.need(ScenarioStyle.class);
+        ScenarioStyle style = services.style().get();
         String text = TextFile.read(root.resolve(file), file);
         results.attempt(CheckKind.FORMAT, file, "", () -> format(style, file, text));
         results.attempt(CheckKind.LINT, file, "", () -> lint(style, file, text, scenarios));
@@ -165,7 +175,7 @@ public final class WorkspaceChecker {
     /** For a scenario's contracts, the compiler reports the personal columns that no step masks. */
     private Stream<Problem> contractFindings(ContractSet set) {
         return set.compiled().stream()
-                .flatMap(it -> context.need(ContractLinter.class).lint(it).stream())
+                .flatMap(it -> services.linter().get().lint(it).stream())
                 .filter(it -> !it.advice())
                 .map(ContractLinter.Finding::problem)
                 .filter(it -> !(set.used() && it.code().equals("RNK-CONTRACT-101")));

@@ -10,7 +10,6 @@ import io.runink.api.scenario.Tag;
 import io.runink.service.workspace.WorkspaceCompiler.CompiledWorkspace;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
 import io.runink.service.workspace.WorkspaceFiles;
-import io.runink.servicekit.Services;
 import io.runink.servicekit.file.TextFile;
 import io.runink.servicekit.file.WorkspaceSearch;
 import java.nio.file.Path;
@@ -34,9 +33,10 @@ public final class WorkspaceCompilation {
     private final boolean masked;
     private final List<Problem> problems = new ArrayList<>();
 
-    public WorkspaceCompilation(Services services, Path root, boolean masked) {
-        this.reader = services.need(ScenarioReader.class);
-        this.compiler = services.need(DagCompiler.class);
+    public WorkspaceCompilation(
+            ScenarioReader reader, DagCompiler compiler, Path root, boolean masked) {
+        this.reader = reader;
+        this.compiler = compiler;
         this.root = root;
         this.masked = masked;
     }

@@ -30,9 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Finds and runs the golden tests of a scenario file. */
-public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest request) {
+public record GoldenRunner(
+        ServiceContext context,
+        Supplier<DagRegistry> dagRegistry,
+        Supplier<HerdReader> herdReader,
+        Supplier<ScenarioReader> scenarioReader,
+        GoldenTests.GoldenRequest request) {
 
     /** A scenario, and its golden directory as specified and as resolved. */
     private record GoldenCase(String scenario, String folder, Path path) {}
@@ -63,7 +69,7 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
         InputFile file = request.source().scenario();
         InputFile folder = request.folder();
         List<Scenario> scenarios =
-                context.value(context.need(ScenarioReader.class).read(file.name(), text(file)));
+                context.value(scenarioReader.get().read(file.name(), text(file)));
         if (folder != null && scenarios.size() == 1) {
             return List.of(
                     new GoldenCase(scenarios.getFirst().name(), folder.name(), folder.path()));
@@ -95,7 +101,8 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
     }
 
     private DagCompiler.Compiled compile(GoldenCase test) {
-        return context.need(DagRegistry.class)
+        return dagRegistry
+                .get()
                 .compile(context.caller(), request.source().named(test.scenario()))
                 .compiled();
     }
@@ -109,9 +116,7 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
         if (context.kernel().temporary()
                 && !context.barn().image().herds().containsKey(name)
                 && Files.isRegularFile(path)) {
-            Herd herd =
-                    context.value(
-                            context.need(HerdReader.class).read(file, TextFile.read(path, file)));
+            Herd herd = context.value(herdReader.get().read(file, TextFile.read(path, file)));
             context.barn().submit(new BarnCommand.PutHerd(herd));
         }
     }
@@ -121,7 +126,7 @@ public record GoldenRunner(ServiceContext context, GoldenTests.GoldenRequest req
         DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
         registerHerd(compiled.dag().herd());
         GoldenDirectory golden = new GoldenDirectory(test.path(), test.folder(), compiled.dag());
-        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context.kernel())) {
             Path scratch = folder.path();
             RunReport report =
                     new GoldenRun(

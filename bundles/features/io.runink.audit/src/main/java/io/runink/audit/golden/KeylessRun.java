@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder the golden directory as the scenario specifies it
  */
-public record KeylessRun(GoldenRun golden, String folder) {
+public record KeylessRun(GoldenRun golden, Supplier<SecretStore> secrets, String folder) {
 
     /**
      * The outcome of a test.
@@ -43,8 +44,8 @@ public record KeylessRun(GoldenRun golden, String folder) {
                 dag.nodes(Node.Step.class)
                         .flatMap(it -> dag.authority(it.name()).secrets().stream())
                         .collect(Collectors.toSet());
-        try (TemporaryFolder first = InternalRuns.scratch(golden.context());
-                TemporaryFolder second = InternalRuns.scratch(golden.context())) {
+        try (TemporaryFolder first = InternalRuns.scratch(golden.context().kernel());
+                TemporaryFolder second = InternalRuns.scratch(golden.context().kernel())) {
             List<Path> runs = List.of(first.path(), second.path());
             for (int i = 0; i < (keys.isEmpty() ? 1 : runs.size()); i++) {
                 substitute(dag.herd(), keys, i);
@@ -69,7 +70,7 @@ public record KeylessRun(GoldenRun golden, String folder) {
         for (String key : keys) {
             byte[] value =
                     ("substitute key " + run + " for " + key).getBytes(StandardCharsets.UTF_8);
-            context.need(SecretStore.class).put(context.who(), herd, key, value);
+            secrets.get().put(context.who(), herd, key, value);
         }
     }
 

@@ -7,7 +7,7 @@ import io.runink.api.node.NodeLink;
 import io.runink.api.node.NodeResponder;
 import io.runink.api.node.NodeState;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.ServiceStore;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -44,17 +44,20 @@ public final class ErasureLock implements NodeResponder {
      * @param action receives a fence, which throws if another node has taken over the lock
      */
     public static <T> T holding(
-            ServiceContext context, Supplier<NodeLink> link, Function<Runnable, T> action) {
+            ServiceStore store,
+            Barn platformBarn,
+            Supplier<NodeLink> link,
+            Function<Runnable, T> action) {
         synchronized (LOCAL) {
-            return context.replica().active()
-                    ? inCluster(context, link, action)
+            return store.usesFacts()
+                    ? inCluster(platformBarn, link, action)
                     : action.apply(() -> {});
         }
     }
 
     private static <T> T inCluster(
-            ServiceContext context, Supplier<NodeLink> link, Function<Runnable, T> action) {
-        Barn barn = context.platformBarn();
+            Barn platformBarn, Supplier<NodeLink> link, Function<Runnable, T> action) {
+        Barn barn = platformBarn;
         String own = barn.node() + " " + UUID.randomUUID();
         held = own;
         try {
@@ -62,7 +65,7 @@ public final class ErasureLock implements NodeResponder {
                     barn,
                     KEY,
                     seen -> {
-                        if (seen != null && !isAbandoned(context, link, seen)) {
+                        if (seen != null && !isAbandoned(platformBarn, link, seen)) {
                             throw taken(seen);
                         }
                         return own;
@@ -83,9 +86,8 @@ public final class ErasureLock implements NodeResponder {
         }
     }
 
-    private static boolean isAbandoned(
-            ServiceContext context, Supplier<NodeLink> link, String lock) {
-        Barn barn = context.platformBarn();
+    private static boolean isAbandoned(Barn platformBarn, Supplier<NodeLink> link, String lock) {
+        Barn barn = platformBarn;
         NodeState holder = barn.image().nodes().get(node(lock));
         boolean lost = holder == null || holder.status() == NodeState.Status.LOST;
         return node(lock).equals(barn.node())

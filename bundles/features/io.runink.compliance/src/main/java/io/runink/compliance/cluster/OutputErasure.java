@@ -70,7 +70,8 @@ public final class OutputErasure implements NodeResponder {
             try {
                 if (!Files.isSymbolicLink(file)) {
                     lines +=
-                            ReplicatedFiles.mask(replica, file, personal, TextRedactor::maskOutput);
+                            new ErasureStore(replica)
+                                    .mask(file, personal, TextRedactor::maskOutput);
                 }
             } catch (NoSuchFileException e) {
                 // The output has expired, or a run has printed more.

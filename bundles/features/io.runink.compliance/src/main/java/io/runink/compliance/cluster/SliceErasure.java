@@ -7,7 +7,6 @@ import io.runink.api.run.SlicePool;
 import io.runink.compliance.dependency.ApprovalServices;
 import io.runink.json.Json;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.servicekit.context.ServiceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +38,8 @@ public final class SliceErasure implements NodeResponder {
      *
      * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
      */
-    public static List<String> erase(
-            ServiceContext context, ApprovalServices approval, String herd) {
-        Barn barn = context.platformBarn();
+    public static List<String> erase(Barn platformBarn, ApprovalServices approval, String herd) {
+        Barn barn = platformBarn;
         requireRetired(approval.slices().get().retire(herd), herd);
         if (barn.alone()) {
             return List.of();

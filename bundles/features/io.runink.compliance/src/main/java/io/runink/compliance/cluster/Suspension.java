@@ -79,7 +79,11 @@ public final class Suspension {
         // Without the lock, the first caller to finish would end the suspension of another.
         return herds.isEmpty()
                 ? search.get()
-                : ErasureLock.holding(context, link, _ -> during(barn, herds, search));
+                : ErasureLock.holding(
+                        context.files(),
+                        context.platformBarn(),
+                        link,
+                        _ -> during(barn, herds, search));
     }
 
     /** A search knows only the datasets of completed runs, so a first run must remain a gap. */

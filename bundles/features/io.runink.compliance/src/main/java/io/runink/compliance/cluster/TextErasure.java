@@ -56,8 +56,8 @@ public final class TextErasure implements NodeResponder {
                     masked +=
                             Files.isSymbolicLink(file)
                                     ? 0
-                                    : ReplicatedFiles.mask(
-                                            replica, file, personal, TextRedactor::mask);
+                                    : new ErasureStore(replica)
+                                            .mask(file, personal, TextRedactor::mask);
                 } catch (NoSuchFileException e) {
                     // The file was a rotated log, or a temporary file of a run.
                 }

@@ -107,7 +107,7 @@ record BucketRows(RejectedRows rows, String herd) {
         Map<String, String> gaps = new TreeMap<>();
         for (Map.Entry<Directories, RunRecord> queue : directories().entrySet()) {
             String pattern = queue.getKey().pattern();
-            try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+            try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
                 var download = new BucketQueues.Download(queue.getValue(), pattern, scratch.path());
                 var copies = rows.queues().buckets().get().download(context.caller(), download);
                 if (copies.versions()) {
@@ -143,7 +143,10 @@ record BucketRows(RejectedRows rows, String herd) {
             Optional<Dag> dag =
                     versions.computeIfAbsent(
                             List.of(run.dagDigest(), Bindings.of(run).partitioned("")),
-                            _ -> Optional.ofNullable(PipelineRun.storedDag(context, run)));
+                            _ ->
+                                    Optional.ofNullable(
+                                            PipelineRun.storedDag(
+                                                    context.kernel(), context.compiler(), run)));
             if (dag.map(EarlierRuns::personal).orElse(true)) {
                 dag.map(it -> pattern(new PipelineRun(run, it, List.of())))
                         .or(() -> BucketQueues.directory(run))

@@ -125,7 +125,9 @@ record CorrectedKeys(
         for (Node.Sink sink : by.remainingSinks(context)) {
             if (by.upstream(sink).contains(source)
                     && by.remains(context, sink)
-                    && OutputColumns.of(context, by, sink).keys(key, by.dag()).isEmpty()) {
+                    && OutputColumns.of(context.plugins(), context.platformBarn(), by, sink)
+                            .keys(key, by.dag())
+                            .isEmpty()) {
                 List<Path> written =
                         tracking.get()
                                 .track(context.caller(), by.run(), by.dag())

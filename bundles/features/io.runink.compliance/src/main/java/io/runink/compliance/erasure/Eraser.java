@@ -4,8 +4,8 @@ import io.runink.api.contract.Contract;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.NodeLink;
+import io.runink.compliance.cluster.ErasureStore;
 import io.runink.compliance.cluster.OutputErasure;
-import io.runink.compliance.cluster.ReplicatedFiles;
 import io.runink.compliance.cluster.SliceErasure;
 import io.runink.compliance.cluster.TextErasure;
 import io.runink.compliance.dependency.ApprovalServices;
@@ -23,7 +23,7 @@ import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.provenance.Removal;
-import io.runink.service.registry.ContractRegistry;
+import io.runink.service.registry.DriftService;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
@@ -96,7 +96,7 @@ final class Eraser {
         this.all = all;
         this.key = key;
         this.keySearch = new KeySearch(context, datasets.search(), key);
-        this.files = new OutputFiles(context, datasets.removal());
+        this.files = new OutputFiles(context.caller(), datasets.removal());
         this.erasure = erasure;
     }
 
@@ -133,8 +133,12 @@ final class Eraser {
             List<Erasure.Left> left = left(tables(rows));
             ConcurrentRuns.requireNoNewRuns(context.barn().image(), all, before);
             List<Erasure.Left> open =
-                    left.stream().filter(it -> unreached.contains(it.dataset())).toList();
-            if (open.isEmpty() || !context.replica().active()) {
+                    new ErasureStore(context.replica())
+                            .awaited(
+                                    left.stream()
+                                            .filter(it -> unreached.contains(it.dataset()))
+                                            .toList());
+            if (open.isEmpty()) {
                 return save(erasure.done(left));
             }
             return save(erasure.unfinished(open)).unfinished(left);
@@ -167,7 +171,7 @@ final class Eraser {
                         .eraseQuoted(erasure.herd(), held, unchanged::add, unreached::add));
         unreached.addAll(rows.gaps().unreached(erasure.left()));
         // After the last search, whose slices have also read the rows.
-        for (String node : SliceErasure.erase(context, approval, erasure.herd())) {
+        for (String node : SliceErasure.erase(context.platformBarn(), approval, erasure.herd())) {
             String place = "slices on node " + node;
             unreached.add(place);
             unchanged.add(
@@ -234,7 +238,8 @@ final class Eraser {
 
     /** Removes the person's rows from golden files, which may have been created from real data. */
     private void goldens(PersonalValues words, SubjectValueSearch search) throws IOException {
-        for (Path file : PersonalValues.textFiles(context, List.of(), TESTS)) {
+        for (Path file :
+                PersonalValues.textFiles(context.workspace(), context.kernel(), List.of(), TESTS)) {
             String name = String.valueOf(file.getFileName());
             boolean csv = name.endsWith(".csv");
             // Files outside 'in' and 'out' are metadata.
@@ -298,13 +303,16 @@ final class Eraser {
                         OutputErasure.directory(home).toString(),
                         OutputErasure.erase(home, context.replica(), request)));
         Predicate<String> personal = request.matcher();
-        for (Path file : PersonalValues.textFiles(context, TextErasure.HOME, WORKSPACE)) {
+        for (Path file :
+                PersonalValues.textFiles(
+                        context.workspace(), context.kernel(), TextErasure.HOME, WORKSPACE)) {
             if (Files.isSymbolicLink(file)) {
                 continue;
             }
             try {
                 int masked =
-                        ReplicatedFiles.mask(context.replica(), file, personal, TextRedactor::mask);
+                        new ErasureStore(context.replica())
+                                .mask(file, personal, TextRedactor::mask);
                 deleted(new Erasure.Deleted("text", file.toString(), masked));
             } catch (NoSuchFileException e) {
                 // The file was a rotated log, or a temporary file of a run.
@@ -326,18 +334,14 @@ final class Eraser {
     private void otherNodes(OutputErasure.Request request) {
         // A node with outdated copies would repeat what this node has done.
         List<String> behind = context.replica().confirm();
-        boolean replicated = context.replica().active();
+        ErasureStore.PeerText text = new ErasureStore(context.replica()).peerText();
         NodeLink link = approval.link().get();
         for (String node : link.others()) {
-            String place = (replicated ? "logs" : "logs/runs") + " on node " + node;
+            String place = text.directory() + " on node " + node;
             OptionalInt masked =
                     behind.contains(node)
                             ? OptionalInt.empty()
-                            : OutputErasure.erase(
-                                    link,
-                                    node,
-                                    replicated ? TextErasure.TOPIC : OutputErasure.TOPIC,
-                                    request);
+                            : OutputErasure.erase(link, node, text.topic(), request);
             if (masked.isPresent()) {
                 deleted(new Erasure.Deleted("text", place, masked.getAsInt()));
             } else {
@@ -360,11 +364,11 @@ final class Eraser {
                 SubjectScope.declared(contract).forEach(it -> personal.add(it.name()));
                 for (String herd : List.of("", erasure.herd())) {
                     if (!personal.isEmpty()
-                            && approval.contracts()
+                            && approval.profiles()
                                     .get()
                                     .forgetValues(
                                             context.caller(),
-                                            new ContractRegistry.ProfileColumns(
+                                            new DriftService.ProfileColumns(
                                                     herd, contract.id(), personal))
                                     .changed()) {
                         deleted(new Erasure.Deleted("profile", contract.id(), personal.size()));

@@ -146,7 +146,8 @@ public record ErasurePlanner(
         return by != null
                         && location.node() instanceof Node.Sink sink
                         && location.clear().isEmpty()
-                        && !OutputColumns.of(context, by, sink).identify()
+                        && !OutputColumns.of(context.plugins(), context.platformBarn(), by, sink)
+                                .identify()
                 ? TargetState.PSEUDONYMISED
                 : TargetState.ERASABLE;
     }
@@ -159,7 +160,7 @@ public record ErasurePlanner(
             if (by != null
                     && location.node() instanceof Node.Sink sink
                     && state(location) == TargetState.PSEUDONYMISED) {
-                OutputColumns.of(context, by, sink)
+                OutputColumns.of(context.plugins(), context.platformBarn(), by, sink)
                         .assumption()
                         .ifPresent(it -> assumed.putIfAbsent(location.dataset().uri(), "it " + it));
             }

@@ -5,6 +5,7 @@ import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.compliance.cluster.ErasureLock;
+import io.runink.compliance.cluster.ErasureStore;
 import io.runink.compliance.cluster.Suspension;
 import io.runink.compliance.dependency.ApprovalServices;
 import io.runink.compliance.dependency.DatasetServices;
@@ -28,7 +29,6 @@ import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,9 +53,6 @@ public record ErasureRequests(
         Decisions decisions) {
 
     private static final int ID_CHARS = 12;
-
-    /** In a cluster, a newer request without a key may be one that another node is storing. */
-    private static final Duration STORING = Duration.ofMinutes(10);
 
     ErasureLog erasures() {
         return datasets.erasures().get();
@@ -142,7 +139,7 @@ public record ErasureRequests(
     /** Removes what a crash has left: unused keys, and requests without a key. */
     private void cleanUp(String herd) {
         Barn barn = context.platformBarn();
-        Instant stored = context.replica().active() ? Instant.now().minus(STORING) : Instant.MAX;
+        Instant stored = new ErasureStore(context.replica()).settled();
         Set<String> keys = keys(herd);
         for (Erasure it : erasures().all()) {
             if (it.herd().equals(herd)) {
@@ -234,7 +231,8 @@ public record ErasureRequests(
     /** Rejects a request that has not been approved. Idempotent. */
     public RejectedErasure reject(String id) {
         context.require(Action.SECRET_WRITE, find(id).herd());
-        return ErasureLock.holding(context, approval.link(), _ -> rejected(id));
+        return ErasureLock.holding(
+                context.files(), context.platformBarn(), approval.link(), _ -> rejected(id));
     }
 
     private RejectedErasure rejected(String id) {
@@ -260,7 +258,8 @@ public record ErasureRequests(
             throw own(erasure);
         }
         return ErasureLock.holding(
-                context,
+                context.files(),
+                context.platformBarn(),
                 approval.link(),
                 fence -> Suspension.during(context, erasure, () -> approved(id, fence)));
     }

@@ -69,7 +69,9 @@ final class KeySearch {
     private RowSearch.SourceState state(PipelineRun by, Node.Source source, String uri) {
         return rowSearch
                 .get()
-                .state(context.caller(), new RowSearch.Source(by.workspace(context), source, uri));
+                .state(
+                        context.caller(),
+                        new RowSearch.Source(by.workspace(context.workspace()), source, uri));
     }
 
     /** Returns whether a source consists of files. Rows in external systems have no position. */
@@ -97,7 +99,7 @@ final class KeySearch {
         return known.computeIfAbsent(
                 new Query(
                         by.run().herd(),
-                        by.workspace(context),
+                        by.workspace(context.workspace()),
                         uri,
                         source.options(),
                         keys,
@@ -105,7 +107,7 @@ final class KeySearch {
                 _ -> {
                     Result result = new Result(new LinkedHashSet<>(), new LinkedHashSet<>());
                     RowSearch.Source files =
-                            new RowSearch.Source(by.workspace(context), source, uri);
+                            new RowSearch.Source(by.workspace(context.workspace()), source, uri);
                     for (Field column : present ? keys : List.<Field>of()) {
                         RowSearch.Search search =
                                 new RowSearch.Search(
@@ -132,7 +134,9 @@ final class KeySearch {
     /** Identifies the current content of a dataset's files. A result is reused until it changes. */
     private List<String> versions(PipelineRun by, String uri) {
         return DatasetUri.parse(uri).stream()
-                .flatMap(it -> DatasetFiles.of(it.resolve(by.workspace(context)).path()).stream())
+                .flatMap(it ->
+                        DatasetFiles.of(it.resolve(by.workspace(context.workspace())).path())
+                                .stream())
                 .map(it -> {
                     try {
                         return it + FilteredFileCopy.identity(it);

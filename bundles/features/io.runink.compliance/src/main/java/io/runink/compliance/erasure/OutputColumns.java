@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
@@ -11,9 +12,9 @@ import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.herd.Herd;
+import io.runink.api.plugin.Plugins;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,10 +27,10 @@ import java.util.stream.Stream;
  */
 record OutputColumns(ColumnLabels labels, Node sink, boolean possible) {
 
-    static OutputColumns of(ServiceContext context, PipelineRun by, Node sink) {
-        Herd herd = context.platformBarn().image().herds().get(by.run().herd());
+    static OutputColumns of(Plugins plugins, Barn platformBarn, PipelineRun by, Node sink) {
+        Herd herd = platformBarn.image().herds().get(by.run().herd());
         return new OutputColumns(
-                by.columns(context), sink, herd != null && herd.approvesPossibleExposures());
+                by.columns(plugins), sink, herd != null && herd.approvesPossibleExposures());
     }
 
     /** Returns whether a subject key is unmasked, or another column reveals a person. */

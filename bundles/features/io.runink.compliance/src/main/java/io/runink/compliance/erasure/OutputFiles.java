@@ -8,10 +8,10 @@ import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.service.Caller;
 import io.runink.service.preview.RowRemoval;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.Removal;
-import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,12 +31,12 @@ final class OutputFiles {
 
     private static final String PARQUET = "parquet";
 
-    private final ServiceContext context;
+    private final Caller caller;
     private final Supplier<RowRemoval> removal;
     private final Map<DatasetName, String> failures = new HashMap<>();
 
-    OutputFiles(ServiceContext context, Supplier<RowRemoval> removal) {
-        this.context = context;
+    OutputFiles(Caller caller, Supplier<RowRemoval> removal) {
+        this.caller = caller;
         this.removal = removal;
     }
 
@@ -114,7 +114,7 @@ final class OutputFiles {
                             to ->
                                     removal.get()
                                             .copy(
-                                                    context.caller(),
+                                                    caller,
                                                     new RowRemoval.Copy(
                                                             by.run().herd(),
                                                             by.dag(),

@@ -4,8 +4,8 @@ import io.runink.api.dag.Dag;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
+import io.runink.compliance.cluster.ErasureStore;
 import io.runink.compliance.cluster.OutputErasure;
-import io.runink.compliance.cluster.ReplicatedFiles;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
@@ -144,7 +144,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
     private boolean unrecordedTasks() {
         Set<String> ids = new HashSet<>(logged());
         new StoredRuns(context).find(logged()).forEach(it -> ids.remove(it.run()));
-        Set<String> reported = PartCopies.stored(context);
+        Set<String> reported = PartCopies.stored(context.kernel());
         return ids.stream()
                 .anyMatch(it ->
                         reported.contains(it)
@@ -166,7 +166,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
     }
 
     private boolean personal(RunRecord run) {
-        Dag dag = PipelineRun.storedDag(context, run);
+        Dag dag = PipelineRun.storedDag(context.kernel(), context.compiler(), run);
         return dag == null || EarlierRuns.personal(dag);
     }
 
@@ -180,11 +180,11 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
         for (Path file : files(run)) {
             try {
                 lines +=
-                        ReplicatedFiles.mask(
-                                context.replica(),
-                                file,
-                                word -> !word.matches("\\*+"),
-                                TextRedactor::maskOutput);
+                        new ErasureStore(context.replica())
+                                .mask(
+                                        file,
+                                        word -> !word.matches("\\*+"),
+                                        TextRedactor::maskOutput);
             } catch (NoSuchFileException _) {
                 // The output has expired.
             }

@@ -46,7 +46,11 @@ final class RejectedKeys {
         this.folded = RowSearch.foldCase(search.key().value());
         this.word = Pattern.compile("(?<!\\d)" + Pattern.quote(folded) + "(?!\\d)");
         this.by =
-                Optional.ofNullable(PipelineRun.storedDag(search.context(), run))
+                Optional.ofNullable(
+                                PipelineRun.storedDag(
+                                        search.context().kernel(),
+                                        search.context().compiler(),
+                                        run))
                         .map(it -> inherited.inherit(new PipelineRun(run, it, List.of())));
     }
 
@@ -85,7 +89,8 @@ final class RejectedKeys {
                     by.map(it -> SubjectValueSearch.keyColumns(search.key(), it.dag(), node))
                             .orElseGet(() -> search.keyColumns(node)));
         }
-        by.ifPresent(it -> trace(it.columns(search.context()), nodes.getFirst(), columns));
+        by.ifPresent(
+                it -> trace(it.columns(search.context().plugins()), nodes.getFirst(), columns));
         return columns;
     }
 

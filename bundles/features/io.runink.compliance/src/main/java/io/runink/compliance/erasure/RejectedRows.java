@@ -9,7 +9,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.cluster.ErasureResponder;
-import io.runink.compliance.cluster.ReplicatedFiles;
+import io.runink.compliance.cluster.ErasureStore;
 import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.RowRedactor;
@@ -106,10 +106,10 @@ record RejectedRows(
         RowRedactor.Blank blank =
                 new RowRedactor.Blank(new TreeSet<>(earlier == null ? List.of() : earlier), 0);
         if (earlier != null && found[0]) {
-            corrections(repairs(replays(context), run.run()), deleted);
+            corrections(repairs(replays(new PastRuns(context)), run.run()), deleted);
             blank =
-                    ReplicatedFiles.change(
-                            context.replica(), file, () -> RowRedactor.blank(file, wanted));
+                    new ErasureStore(context.replica())
+                            .change(file, () -> RowRedactor.blank(file, wanted));
         }
         deleted.add(new Erasure.Deleted("rejected", file.toString(), blank.fresh()));
         Path written = queue(run);
@@ -141,7 +141,8 @@ record RejectedRows(
     private void corrections(List<String> names, List<Erasure.Deleted> deleted) throws IOException {
         for (String repairs : names) {
             Path file = stored(repairs);
-            if (ReplicatedFiles.change(context.replica(), file, () -> Files.deleteIfExists(file))) {
+            if (new ErasureStore(context.replica())
+                    .change(file, () -> Files.deleteIfExists(file))) {
                 deleted.add(new Erasure.Deleted("corrections", file.toString(), 1));
             }
         }
@@ -153,7 +154,7 @@ record RejectedRows(
 
     /** Deletes the corrections that a node has imported after it had missed an erasure. */
     private void missedCorrections(HerdRuns runs) throws IOException {
-        List<RunRecord> replays = replays(context);
+        List<RunRecord> replays = replays(new PastRuns(context));
         for (Erasure erasure : queues.erasures().get().all()) {
             Instant end = Objects.requireNonNullElse(erasure.finished(), Instant.MIN);
             List<RunRecord> earlier =
@@ -170,9 +171,8 @@ record RejectedRows(
     }
 
     /** Includes the history, because corrections outlast the Barn's record of their replay. */
-    private static List<RunRecord> replays(ServiceContext context) {
-        return new PastRuns(context)
-                .select(
+    private static List<RunRecord> replays(PastRuns pastRuns) {
+        return pastRuns.select(
                         RunFilter.ALL.where(it ->
                                 it.purpose() == RunPurpose.REPLAY
                                         || it.purpose() == RunPurpose.TRIAL))
@@ -258,12 +258,7 @@ record RejectedRows(
         Path home = context.kernel().home();
         ClusterSearch nodes = new ClusterSearch(queues.link().get(), home, gaps);
         HerdRuns runs = runs(herd);
-        if (context.replica().active()) {
-            missedCorrections(runs);
-            nodes.confirm(context.replica(), runs);
-        } else {
-            nodes.synchronize(runs);
-        }
+        new ErasureStore(context.replica()).gather(nodes, runs, () -> missedCorrections(runs));
         Set<String> files = new TreeSet<>();
         for (PipelineRun by : searched) {
             RowIndex.read(home, by.run().run())

@@ -229,7 +229,8 @@ final class SubjectRows {
             if (!dataset.local() && !undeclared.contains(sink) && !inputs.reach(by, sink)) {
                 continue;
             }
-            OutputColumns columns = OutputColumns.of(context, by, sink);
+            OutputColumns columns =
+                    OutputColumns.of(context.plugins(), context.platformBarn(), by, sink);
             List<Node.Source> joined =
                     withPerson.stream().filter(it -> columns.untraceable(it, key)).toList();
             if (joined.stream().anyMatch(it -> !columns.hasKeyOf(it, key))) {
@@ -307,7 +308,9 @@ final class SubjectRows {
 
     /** Searches the files of an output to which rows cannot be traced, for the given reason. */
     private void searchOutput(PipelineRun by, Node.Sink sink, String why) throws IOException {
-        List<Field> keys = OutputColumns.of(context, by, sink).keys(key, by.dag());
+        List<Field> keys =
+                OutputColumns.of(context.plugins(), context.platformBarn(), by, sink)
+                        .keys(key, by.dag());
         searchOutput(by, sink, keys, why);
     }
 

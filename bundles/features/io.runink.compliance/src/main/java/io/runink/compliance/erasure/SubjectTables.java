@@ -234,7 +234,7 @@ final class SubjectTables {
             PipelineRun by = end.getKey();
             Node node = end.getValue();
             if (isTable(by, node)) {
-                KeyColumns columns = KeyColumns.of(context, key, by, node);
+                KeyColumns columns = KeyColumns.of(context.plugins(), key, by, node);
                 boolean sink = node instanceof Node.Sink;
                 Table table =
                         new Table(
@@ -293,7 +293,7 @@ final class SubjectTables {
         for (PipelineRun other : before.subList(1, before.size())) {
             other.dag()
                     .nodes(Node.Sink.class)
-                    .flatMap(it -> KeyColumns.of(context, key, other, it).keys().stream())
+                    .flatMap(it -> KeyColumns.of(context.plugins(), key, other, it).keys().stream())
                     .forEach(it -> masks.addAll(it.masks()));
         }
         return keys.stream()

@@ -288,7 +288,7 @@ record SubjectValueSearch(
         RowScan.Scan scan =
                 new RowScan.Scan(
                         by.run().herd(),
-                        by.workspace(context),
+                        by.workspace(context.workspace()),
                         by.uris(read.source()),
                         Long.MAX_VALUE,
                         chosen,

@@ -101,7 +101,7 @@ public final class Suppressions {
         }
         uncertain.addAll(new CopiedKeys(context, all).of(sources));
         for (PipelineRun by : all.versions()) {
-            ColumnLabels labels = by.columns(context);
+            ColumnLabels labels = by.columns(context.plugins());
             for (Node end : by.ends().filter(it -> !labels.held(it).isEmpty()).toList()) {
                 holders.add(by.everyAbsolute(context, end));
             }
@@ -251,7 +251,8 @@ public final class Suppressions {
     private ErasureSummary locked(String id, Consumer<Erasure> action) {
         context.require(Action.SECRET_WRITE, requests.find(id).herd());
         return ErasureLock.holding(
-                context,
+                context.files(),
+                context.platformBarn(),
                 requests.approval().link(),
                 _ -> {
                     action.accept(requests.find(id));

@@ -28,7 +28,8 @@ record UndeclaredKeys(ServiceContext context, Supplier<RowTracking> tracking, Ke
                 continue;
             }
             for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
-                OutputColumns output = OutputColumns.of(context, by, sink);
+                OutputColumns output =
+                        OutputColumns.of(context.plugins(), context.platformBarn(), by, sink);
                 for (Field column : by.contract(sink).fields()) {
                     List<ColumnOrigin> keys = output.undeclared(search.key(), column);
                     if (!keys.isEmpty() && mayHavePerson(by, sink, column, keys)) {

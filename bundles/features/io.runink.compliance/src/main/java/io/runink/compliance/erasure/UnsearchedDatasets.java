@@ -55,7 +55,7 @@ record UnsearchedDatasets(
         boolean distinctive = key.value().length() >= PersonalValues.LENGTH_MIN;
         DatasetName dataset = by.dataset(context, sink);
         for (String column : sink.options().getOrDefault("partition", List.of())) {
-            ColumnLabels labels = by.columns(context);
+            ColumnLabels labels = by.columns(context.plugins());
             String name = "/" + column + "=" + key.value() + "/";
             if (dataset.local()
                     && labels.keys(sink, column).stream()

@@ -1,7 +1,8 @@
 package io.runink.compliance.file;
 
+import io.runink.api.command.KernelInfo;
+import io.runink.service.Workspace;
 import io.runink.service.preview.RowSearch;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
@@ -127,14 +128,14 @@ public record PersonalValues(String salt, Map<String, String> columns) {
      * Lists files that users may copy or share without expecting data in them, newest first.
      *
      * @param home directories of the home
-     * @param workspace directories of the workspace
+     * @param directories directories of the workspace
      */
     public static List<Path> textFiles(
-            ServiceContext context, List<FileKind> home, List<String> workspace) {
+            Workspace workspace, KernelInfo kernel, List<FileKind> home, List<String> directories) {
         // The times are read once: logs change while the list is sorted.
         Map<Path, FileTime> files = new HashMap<>();
-        home.forEach(it -> walk(it.in(context.kernel().home()), true, files));
-        workspace.forEach(it -> walk(context.workspace().root().resolve(it), false, files));
+        home.forEach(it -> walk(it.in(kernel.home()), true, files));
+        directories.forEach(it -> walk(workspace.root().resolve(it), false, files));
         return files.entrySet().stream()
                 .sorted(Map.Entry.<Path, FileTime>comparingByValue().reversed())
                 .map(Map.Entry::getKey)

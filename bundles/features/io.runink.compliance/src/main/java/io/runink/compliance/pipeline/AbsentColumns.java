@@ -111,7 +111,7 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
         RowScan.Scan scan =
                 new RowScan.Scan(
                         by.run().herd(),
-                        by.workspace(context),
+                        by.workspace(context.workspace()),
                         uri,
                         ROWS_MAX,
                         "return false;",

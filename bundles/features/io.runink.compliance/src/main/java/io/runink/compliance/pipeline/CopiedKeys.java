@@ -32,7 +32,8 @@ public record CopiedKeys(ServiceContext context, VisiblePipelines all) {
                     .filter(it -> contracts.contains(it.contract()))
                     .forEach(keys::add);
             labels.addAll(
-                    DatasetLabel.declaredBy(by.columns(context), by.datasets(context).patterns()));
+                    DatasetLabel.declaredBy(
+                            by.columns(context.plugins()), by.datasets(context).patterns()));
         }
         Copies copies = all.parts().copies();
         for (DatasetKey key : keys) {

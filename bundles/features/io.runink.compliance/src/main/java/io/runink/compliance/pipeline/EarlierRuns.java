@@ -1,8 +1,10 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
@@ -78,7 +80,10 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                 if (run != null && !run.herd().equals(by.run().herd())) {
                     return;
                 }
-                Dag dag = run == null ? null : stored(context, run, dags);
+                Dag dag =
+                        run == null
+                                ? null
+                                : stored(context.kernel(), context.compiler(), run, dags);
                 if (run == null || dag == null) {
                     if (personal(by.dag())) {
                         unsearched.put(
@@ -107,10 +112,13 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
 
     /** Runs of one digest share a DAG only if they had the same connections and parameters. */
     private static @Nullable Dag stored(
-            ServiceContext context, RunRecord run, Map<List<Object>, Optional<Dag>> cache) {
+            KernelInfo kernel,
+            DagCompiler compiler,
+            RunRecord run,
+            Map<List<Object>, Optional<Dag>> cache) {
         return cache.computeIfAbsent(
                         List.of(run.dagDigest(), Bindings.of(run).partitioned("")),
-                        _ -> Optional.ofNullable(PipelineRun.storedDag(context, run)))
+                        _ -> Optional.ofNullable(PipelineRun.storedDag(kernel, compiler, run)))
                 .orElse(null);
     }
 
@@ -150,7 +158,8 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
             ServiceContext context, PipelineRun by, Node node, String uris) {
         return uris.equals(by.uri(node)) || !by.dataset(context, node).local()
                 ? Optional.empty()
-                : DatasetUri.parse(uris).map(it -> it.resolve(by.workspace(context)).path());
+                : DatasetUri.parse(uris)
+                        .map(it -> it.resolve(by.workspace(context.workspace())).path());
     }
 
     private static void added(Path folder, Map<String, String> runs) {
@@ -297,7 +306,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                     && run.status() != RunStatus.PENDING
                     && RunPurpose.of(run) != RunPurpose.TRIAL
                     && (herd.isEmpty() || run.herd().equals(herd))) {
-                Dag dag = PipelineRun.storedDag(context, run);
+                Dag dag = PipelineRun.storedDag(context.kernel(), context.compiler(), run);
                 if (dag == null || personal(dag)) {
                     open.put("run " + run.run(), whyOpen(run));
                 }

@@ -30,7 +30,8 @@ public final class HerdLabels {
             byHerd.computeIfAbsent(by.run().herd(), _ -> new ArrayList<>())
                     .addAll(
                             DatasetLabel.declaredBy(
-                                    by.columns(context), by.datasets(context).patterns()));
+                                    by.columns(context.plugins()),
+                                    by.datasets(context).patterns()));
         }
         for (OtherSource source : all.others()) {
             String herd = source.by().run().herd();
@@ -59,7 +60,8 @@ public final class HerdLabels {
 
     private InheritedLabels inherited(PipelineRun by) {
         List<DatasetLabel> known = byHerd.getOrDefault(by.run().herd(), List.of());
-        return new InheritedLabels(by.columns(context).flow(), by.datasets(context), known, copies);
+        return new InheritedLabels(
+                by.columns(context.plugins()).flow(), by.datasets(context), known, copies);
     }
 
     /** Returns the disclosures in the outputs that remain of a run. */

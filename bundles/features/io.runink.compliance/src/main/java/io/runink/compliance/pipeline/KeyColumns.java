@@ -8,8 +8,8 @@ import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.ColumnOrigin.Basis;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.plan.ErasureWork;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.table.SinkColumns;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,8 +34,8 @@ public record KeyColumns(List<ErasureWork.Key> keys, boolean complete) {
                     DataType.Kind.DECIMAL);
 
     /** Finds the key columns of a node. */
-    public static KeyColumns of(ServiceContext context, SubjectKey key, PipelineRun by, Node node) {
-        ColumnLabels labels = by.columns(context);
+    public static KeyColumns of(Plugins plugins, SubjectKey key, PipelineRun by, Node node) {
+        ColumnLabels labels = by.columns(plugins);
         List<Field> declared = key.columns(by.contract(node));
         List<ErasureWork.Key> keys = new ArrayList<>();
         boolean complete = true;

@@ -62,7 +62,7 @@ public final class LegalHolds {
             if (run.herd().equals(last.run().herd())
                     && run.dagDigest().equals(last.run().dagDigest())
                     && known.add(Bindings.of(run).partitioned(""))) {
-                Dag dag = PipelineRun.storedDag(context, run);
+                Dag dag = PipelineRun.storedDag(context.kernel(), context.compiler(), run);
                 add(new PipelineRun(run, dag == null ? last.dag() : dag, List.of()));
             }
         }
@@ -107,7 +107,10 @@ public final class LegalHolds {
             if (herds.contains(run.herd()) && known.add(List.of(run.dagDigest(), bindings))) {
                 dags.computeIfAbsent(
                                 List.of(run.dagDigest(), bindings.partitioned("")),
-                                _ -> Optional.ofNullable(PipelineRun.storedDag(context, run)))
+                                _ ->
+                                        Optional.ofNullable(
+                                                PipelineRun.storedDag(
+                                                        context.kernel(), context.compiler(), run)))
                         .ifPresent(it ->
                                 names.addAll(heldOutputs(new PipelineRun(run, it, List.of()))));
             }

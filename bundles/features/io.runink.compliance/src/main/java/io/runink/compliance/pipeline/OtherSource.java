@@ -62,7 +62,7 @@ public record OtherSource(PipelineRun by, Node.Source node, Selection selection)
             Dag dag =
                     current.contains(PastRuns.version(run))
                             ? null
-                            : PipelineRun.storedDag(context, run);
+                            : PipelineRun.storedDag(context.kernel(), context.compiler(), run);
             if (dag == null) {
                 continue;
             }
@@ -126,11 +126,11 @@ public record OtherSource(PipelineRun by, Node.Source node, Selection selection)
     }
 
     List<DatasetKey> keys(ServiceContext context) {
-        return DatasetKey.declaredBy(by.columns(context), uri(context));
+        return DatasetKey.declaredBy(by.columns(context.plugins()), uri(context));
     }
 
     List<DatasetLabel> labels(ServiceContext context) {
-        return DatasetLabel.declaredBy(by.columns(context), uri(context));
+        return DatasetLabel.declaredBy(by.columns(context.plugins()), uri(context));
     }
 
     private Map<String, String> uri(ServiceContext context) {

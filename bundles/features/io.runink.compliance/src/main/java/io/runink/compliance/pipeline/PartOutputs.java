@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.lineage.DatasetName;
@@ -9,6 +10,7 @@ import io.runink.api.task.TaskPart;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.ServiceStore;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.servicekit.history.PartCopies;
 import io.runink.servicekit.history.ReportedParts;
@@ -64,7 +66,7 @@ public final class PartOutputs {
             ServiceContext context, String herd, List<RunRecord> latest, List<RunRecord> partial) {
         context.files().require(FileKind.LINEAGE);
         PartOutputs all = new PartOutputs();
-        Set<String> stored = PartCopies.stored(context);
+        Set<String> stored = PartCopies.stored(context.kernel());
         Predicate<RunRecord> selected = it -> herd.isEmpty() || it.herd().equals(herd);
         List<RunRecord> recorded = new StoredRuns(context).find(stored).toList();
         List<RunRecord> runs =
@@ -73,10 +75,10 @@ public final class PartOutputs {
                         .filter(new PastRuns(context).visible(RunFilter.ALL)::matches)
                         .sorted(PartCopies.OLDEST_FIRST)
                         .toList();
-        runs.forEach(it -> all.read(context, it));
+        runs.forEach(it -> all.read(context.kernel(), it));
         Set<String> others = new TreeSet<>(stored);
         recorded.forEach(it -> others.remove(it.run()));
-        others.forEach(it -> all.readUnrecorded(context, it));
+        others.forEach(it -> all.readUnrecorded(context.kernel(), it));
 
         // Retention spares the last parts of a pipeline, which show that its task reports some.
         Set<String> reporting =
@@ -91,21 +93,21 @@ public final class PartOutputs {
                         latest.stream()
                                 .filter(it ->
                                         reporting.contains(pipeline(it))
-                                                && mayHaveWritten(context, it)))
+                                                && mayHaveWritten(context.files(), it)))
                 .filter(it -> !stored.contains(it.run()) && !described.contains(work(it)))
                 .forEach(it -> all.lacks(it, "have expired, or have not been received"));
         return all;
     }
 
     /** A task that failed before it reported any part has lineage without outputs. */
-    private static boolean mayHaveWritten(ServiceContext context, RunRecord run) {
+    private static boolean mayHaveWritten(ServiceStore store, RunRecord run) {
         RunStatus status = run.status();
         if (run.span() == null && (status == RunStatus.PENDING || status == RunStatus.CANCELLED)) {
             return false;
         }
         return status == RunStatus.COMPLETED
                 || !status.ended()
-                || Files.notExists(context.files().path(FileKind.LINEAGE, run.run() + ".jsonl"));
+                || Files.notExists(store.path(FileKind.LINEAGE, run.run() + ".jsonl"));
     }
 
     private static List<Object> work(RunRecord run) {
@@ -121,9 +123,9 @@ public final class PartOutputs {
         unknown.putIfAbsent(pipeline(run), "the parts of run '" + run.run() + "' " + why);
     }
 
-    private void read(ServiceContext context, RunRecord run) {
+    private void read(KernelInfo kernel, RunRecord run) {
         try {
-            List<TaskPart> parts = ReportedParts.of(context, run.run());
+            List<TaskPart> parts = ReportedParts.of(kernel, run.run());
             copies.add(run, parts);
             Set<String> read = inputs.computeIfAbsent(pipeline(run), _ -> new HashSet<>());
             parts.forEach(part -> read.addAll(part.inputs()));
@@ -143,8 +145,8 @@ public final class PartOutputs {
         tables.put(uri, new Table(name, run.herd(), run.scenario(), blind));
     }
 
-    private void readUnrecorded(ServiceContext context, String run) {
-        ReportedParts.of(context, run).stream()
+    private void readUnrecorded(KernelInfo kernel, String run) {
+        ReportedParts.of(kernel, run).stream()
                 .filter(part -> part.written().isPresent())
                 .forEach(part -> part.inputs().forEach(it -> unrecorded.put(it, run)));
     }

@@ -35,7 +35,7 @@ public final class PassedKeys {
     }
 
     private boolean add(PipelineRun by) {
-        ColumnLabels labels = by.columns(context);
+        ColumnLabels labels = by.columns(context.plugins());
         boolean added = false;
         for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
             for (Field column : by.contract(sink).fields()) {
@@ -55,7 +55,7 @@ public final class PassedKeys {
 
     /** Returns the columns of an output that have a key of which only an earlier pipeline knows. */
     public Stream<String> undeclared(PipelineRun by, DatasetName output) {
-        ColumnLabels labels = by.columns(context);
+        ColumnLabels labels = by.columns(context.plugins());
         return by.dag()
                 .nodes(Node.Sink.class)
                 .filter(sink -> by.dataset(context, sink).equals(output))

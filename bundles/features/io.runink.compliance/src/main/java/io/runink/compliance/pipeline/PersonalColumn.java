@@ -67,7 +67,7 @@ public record PersonalColumn(
                                             Optional.empty(),
                                             "")));
         }
-        ColumnLabels labels = by.columns(context);
+        ColumnLabels labels = by.columns(context.plugins());
         by.remainingSinks(context).forEach(it -> columns.addAll(written(context, by, labels, it)));
         Set<List<Object>> seen = new HashSet<>();
         columns.removeIf(it -> !it.source && !seen.add(List.of(it.identity(), it.of)));

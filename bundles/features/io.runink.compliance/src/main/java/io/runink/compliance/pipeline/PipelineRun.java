@@ -1,8 +1,10 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.ParameterBinding;
@@ -18,9 +20,11 @@ import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.service.Workspace;
 import io.runink.servicekit.context.BoundDatasets;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.DatasetUris;
@@ -48,13 +52,13 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
     /** Returns the DAG of a run, bound except for its partition; null if it cannot be read. */
-    public static @Nullable Dag storedDag(ServiceContext context, RunRecord run) {
-        Path jar = new DagStore(context.kernel().home()).jar(run.dagDigest());
+    public static @Nullable Dag storedDag(KernelInfo kernel, DagCompiler compiler, RunRecord run) {
+        Path jar = new DagStore(kernel.home()).jar(run.dagDigest());
         try {
             return Files.isRegularFile(jar)
                     ? Bindings.of(run)
                             .partitioned("")
-                            .declared(context.compiler().open(jar.toString(), jar).orThrow().dag())
+                            .declared(compiler.open(jar.toString(), jar).orThrow().dag())
                     : null;
         } catch (RuninkException e) {
             return null;
@@ -99,9 +103,8 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     }
 
     /** Returns the origins and the protection of the run's columns. */
-    public ColumnLabels columns(ServiceContext context) {
-        return new ColumnLabels(
-                ColumnFlow.of(dag, it -> ColumnFlow.installed(context.plugins()).apply(it)));
+    public ColumnLabels columns(Plugins plugins) {
+        return new ColumnLabels(ColumnFlow.of(dag, it -> ColumnFlow.installed(plugins).apply(it)));
     }
 
     /** Returns the contract whose label, such as a retention period, applies to a node's rows. */
@@ -204,9 +207,9 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     }
 
     /** Returns the base of the run's relative paths. */
-    public Path workspace(ServiceContext context) {
+    public Path workspace(Workspace workspace) {
         RunOrigin origin = run.origin();
-        return origin == null ? context.workspace().root() : Path.of(origin.workspace());
+        return origin == null ? workspace.root() : Path.of(origin.workspace());
     }
 
     /** Returns the lineage name of the dataset of a source or sink. */
@@ -235,7 +238,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
         }
         Map<String, String> all =
                 ends().collect(Collectors.toMap(Node::name, it -> allPartitions(context, it)));
-        return DatasetKey.declaredBy(columns(context), all).stream()
+        return DatasetKey.declaredBy(columns(context.plugins()), all).stream()
                 .filter(it -> declaring.contains(it.contract()))
                 .toList();
     }
@@ -280,7 +283,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
     }
 
     private ServiceContext located(ServiceContext context) {
-        return run.origin() == null ? context : context.at(workspace(context));
+        return run.origin() == null ? context : context.at(workspace(context.workspace()));
     }
 
     /** The nodes that pass rows directly to a node. */

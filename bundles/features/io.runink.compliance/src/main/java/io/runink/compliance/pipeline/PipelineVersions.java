@@ -73,7 +73,7 @@ final class PipelineVersions {
                 || last.stream().anyMatch(it -> PastRuns.version(it.run()).equals(version))) {
             return traced;
         }
-        Dag dag = PipelineRun.storedDag(context, run);
+        Dag dag = PipelineRun.storedDag(context.kernel(), context.compiler(), run);
         if (dag == null) {
             return traced && flows.isEmpty();
         }

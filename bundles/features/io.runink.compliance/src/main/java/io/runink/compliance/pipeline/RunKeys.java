@@ -68,7 +68,7 @@ public final class RunKeys {
                 .noneMatch(it -> it.startsWith(SubjectScope.UNDECLARED))) {
             return List.of();
         }
-        ColumnLabels labels = by.columns(context);
+        ColumnLabels labels = by.columns(context.plugins());
         List<DatasetKey> keys = new ArrayList<>();
         for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
             String uri = DatasetOverlap.extent(sink, by.allPartitions(context, sink));

@@ -149,7 +149,10 @@ public record VisiblePipelines(
                             .filter(it -> !partial.contains(it.run()))
                             .max(Comparator.comparing(it -> Objects.toString(it.at(), "")));
             RunRecord run = last.flatMap(it -> new PastRuns(context).find(it.run())).orElse(null);
-            Dag dag = run == null ? null : PipelineRun.storedDag(context, run);
+            Dag dag =
+                    run == null
+                            ? null
+                            : PipelineRun.storedDag(context.kernel(), context.compiler(), run);
             if (run != null && dag != null) {
                 list.add(new PipelineRun(run, dag, flows));
             } else if (last.isPresent()) {

@@ -57,7 +57,8 @@ public record LeakScan(
         List<LeakedValues> leaks = new ArrayList<>();
         int searched =
                 search(
-                        PersonalValues.textFiles(context, HOME, WORKSPACE),
+                        PersonalValues.textFiles(
+                                context.workspace(), context.kernel(), HOME, WORKSPACE),
                         values,
                         leaks,
                         unsearched);

@@ -135,7 +135,7 @@ final class SourceValues {
                     || !seen.add(List.of(PastRuns.version(run), run.partition()))) {
                 continue;
             }
-            Dag dag = PipelineRun.storedDag(context, run);
+            Dag dag = PipelineRun.storedDag(context.kernel(), context.compiler(), run);
             if (dag != null) {
                 add(new PipelineRun(run, dag, List.of()), false);
             } else if (Files.exists(

@@ -126,7 +126,7 @@ final class SubjectTablesTest {
     }
 
     private List<ErasureWork.Key> keys(PipelineRun by) {
-        return KeyColumns.of(context, ADA, by, SINK).keys();
+        return KeyColumns.of(context.plugins(), ADA, by, SINK).keys();
     }
 
     private static PipelineRun masked(String parameter, String value) {

@@ -51,7 +51,10 @@ final class LeakScanTest {
 
         assertThat(
                         PersonalValues.textFiles(
-                                bench.context(), List.of(FileKind.LOGS), List.of("reports")))
+                                bench.context().workspace(),
+                                bench.context().kernel(),
+                                List.of(FileKind.LOGS),
+                                List.of("reports")))
                 .containsExactly(logs.resolve("kernel.log"));
     }
 

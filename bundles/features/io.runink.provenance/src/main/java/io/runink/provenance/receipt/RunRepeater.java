@@ -58,7 +58,7 @@ public record RunRepeater(ServiceContext context, Supplier<PluginAdmin> pluginAd
         List<Plugin> builds = run.lock().stream().map(this::build).toList();
         DagArchive archive = DagStore.open(context, run.dagDigest());
         refuseEffects(archive, origin);
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             RunRequest request =
                     new RunRequest(
                                     archive,

@@ -39,7 +39,8 @@ public record IndexedRunTracker(
             throws IOException {
         RecordedRows recorded =
                 new RecordedRows(
-                        context,
+                        context.caller(),
+                        context.kernel(),
                         run,
                         dag,
                         dag.nodes().stream().map(Node::name).collect(Collectors.toSet()));

@@ -14,6 +14,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.service.Workspace;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.MissingRows;
@@ -103,15 +104,16 @@ public final class MissingRowSearch {
      *
      * @param scenario null for any scenario in the caller's workspace
      */
-    public static RunRecord latest(ServiceContext context, @Nullable String scenario) {
-        return new PastRuns(context)
-                .latest(
+    public static RunRecord latest(
+            Workspace workspace, PastRuns pastRuns, @Nullable String scenario) {
+        return pastRuns.latest(
                         RunFilter.COMPLETED.where(
                                 it -> scenario == null || it.scenario().equals(scenario)),
                         it ->
                                 searchable(it)
                                         && wrote(it.report())
-                                        && (scenario != null || inWorkspace(context, it.origin())))
+                                        && (scenario != null
+                                                || inWorkspace(workspace, it.origin())))
                 .orElseThrow(() ->
                         WhyError.NO_RUN.exception(
                                 scenario == null
@@ -120,8 +122,8 @@ public final class MissingRowSearch {
                                 "specify a run with --run; see 'runi runs list'"));
     }
 
-    private static boolean inWorkspace(ServiceContext context, @Nullable RunOrigin origin) {
-        return origin != null && Path.of(origin.workspace()).equals(context.workspace().root());
+    private static boolean inWorkspace(Workspace workspace, @Nullable RunOrigin origin) {
+        return origin != null && Path.of(origin.workspace()).equals(workspace.root());
     }
 
     /** A dry run discards all of its outputs. */
@@ -182,7 +184,9 @@ public final class MissingRowSearch {
                         RowSearch.ROWS_MAX);
         List<RowSearch.Found> found = rowSearch.get().find(context.caller(), search).exact();
         Map<RowSearch.Found, SourceRowOutcome> fates =
-                new RecordedRows(context, run, dag, scope).withQueue(buckets).fates(source, found);
+                new RecordedRows(context.caller(), context.kernel(), run, dag, scope)
+                        .withQueue(buckets)
+                        .fates(source, found);
         Map<RowSearch.Found, SourceRowOutcome> open = new LinkedHashMap<>(fates);
         Optional<String> calling = Program.unrepeatable(dag, origin.inputs());
         if (calling.isPresent()) {
@@ -256,7 +260,12 @@ public final class MissingRowSearch {
                                 .declared(DagStore.open(context, other.dagDigest()).dag());
                 Node.Source then = (Node.Source) dag.node(source.name());
                 fates.putAll(
-                        new RecordedRows(context, other, dag, scope(dag, then))
+                        new RecordedRows(
+                                        context.caller(),
+                                        context.kernel(),
+                                        other,
+                                        dag,
+                                        scope(dag, then))
                                 .withQueue(buckets)
                                 .fates(then, read));
                 open.removeAll(read);

@@ -52,7 +52,7 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
             Path file = row.file().toRealPath();
             List<ProducingRun> writers = wrote(context.runs().list().stream(), file);
             if (writers.isEmpty()) {
-                writers = wrote(past(context, file), file);
+                writers = wrote(past(new PastRuns(context), file), file);
             }
             if (writers.isEmpty()) {
                 throw WhyError.NOT_WRITTEN.exception(
@@ -101,14 +101,14 @@ public record ProducingRun(RunRecord run, String node, @Nullable OutputFile file
     }
 
     /** Returns the runs from the days on which the file may have been written. */
-    private static Stream<RunRecord> past(ServiceContext context, Path file) throws IOException {
+    private static Stream<RunRecord> past(PastRuns pastRuns, Path file) throws IOException {
         Instant end =
                 Files.getLastModifiedTime(file)
                         .toInstant()
                         .truncatedTo(ChronoUnit.DAYS)
                         .plus(Duration.ofDays(1));
-        return new PastRuns(context)
-                .select(RunFilter.COMPLETED.from(end.minus(Duration.ofDays(DAYS))).through(end));
+        return pastRuns.select(
+                RunFilter.COMPLETED.from(end.minus(Duration.ofDays(DAYS))).through(end));
     }
 
     /** Returns the newest run with a matching digest: runs may finish in any order. */

@@ -1,5 +1,6 @@
 package io.runink.provenance.row;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.origin.RowIndex;
@@ -8,10 +9,10 @@ import io.runink.api.origin.RowPart;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.service.Caller;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.SourceRow;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.net.URI;
@@ -35,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the nodes to consider
  */
-record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> scope) {
+record RecordedRows(Caller caller, KernelInfo kernel, RunRecord run, Dag dag, Set<String> scope) {
 
     /** Returns the recorded outcome of each row of a source. */
     Map<RowSearch.Found, SourceRowOutcome> fates(Node.Source source, List<RowSearch.Found> found)
             throws IOException {
-        RowIndex index = RowIndex.read(context.kernel().home(), run.run()).orElse(null);
+        RowIndex index = RowIndex.read(kernel.home(), run.run()).orElse(null);
         RunRows rows =
                 index == null
                         ? new RunRows(Map.of(), Map.of())
@@ -53,7 +54,7 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
             SourceRow from =
                     SourceRows.of(
                             source,
-                            context.workspace().shown(Path.of(row.file().path())),
+                            caller.workspace().shown(Path.of(row.file().path())),
                             row.line(),
                             index != null && origin == null);
             RejectedRow rejected = rows.rejected(row);
@@ -74,14 +75,14 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
     /** Includes a queue in a bucket. Erasures do not need this, because they search the bucket. */
     RecordedRows withQueue(Supplier<BucketQueues> buckets) {
         if (run.status() == RunStatus.COMPLETED && BucketQueues.directory(run).isPresent()) {
-            Path _ = buckets.get().retain(context.caller(), run);
+            Path _ = buckets.get().retain(caller, run);
         }
         return this;
     }
 
     /** Prefers the copy in the home, because the next run replaces the scenario's file. */
     private @Nullable Path queue() {
-        Path stored = FileKind.QUARANTINE.in(context.kernel().home()).resolve(run.run() + ".jsonl");
+        Path stored = FileKind.QUARANTINE.in(kernel.home()).resolve(run.run() + ".jsonl");
         if (Files.isRegularFile(stored)) {
             return stored;
         }
@@ -142,7 +143,7 @@ record RecordedRows(ServiceContext context, RunRecord run, Dag dag, Set<String> 
                                 ? OutputFormat.of(dag, run, output.name())
                                         .lines(file.path(), Set.copyOf(inFile.values()))
                                 : Map.of();
-                String shown = context.workspace().shown(file.path());
+                String shown = caller.workspace().shown(file.path());
                 inFile.forEach((row, number) ->
                         places.put(
                                 row,

@@ -96,7 +96,8 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
                 RowVerdict.WRITTEN,
                 writer.run().run(),
                 writer.run().scenario(),
-                SourceRows.after(dag, route, SourceRows.of(context, source, index, origin)),
+                SourceRows.after(
+                        dag, route, SourceRows.of(context.workspace(), source, index, origin)),
                 route,
                 writer.node(),
                 number + 1,
@@ -184,7 +185,8 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
         if (dag.node(letter.source()) instanceof Node.Source source) {
             return index == null
                     ? SourceRows.of(source, letter.file(), letter.line(), false)
-                    : SourceRows.of(context, source, index, rejected.origin(dag, index));
+                    : SourceRows.of(
+                            context.workspace(), source, index, rejected.origin(dag, index));
         }
         throw new IllegalStateException("'" + letter.source() + "' is not a source");
     }

@@ -50,7 +50,7 @@ record RowTrace(
         Dag dag = archive.dag();
         TracedDag traced = TracedDag.of(dag, scope);
         Collection<Plugin> plugins = context.plugins().installed();
-        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context.kernel())) {
             InternalRuns runs = new InternalRuns(context, InternalPurpose.COMPARISON);
             Path queue = folder.path().resolve("rejected.json");
             RunReport report =

@@ -6,9 +6,9 @@ import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.origin.RowOrigin;
 import io.runink.api.origin.RowPosition;
+import io.runink.service.Workspace;
 import io.runink.service.provenance.RowProvenance.RowRoute;
 import io.runink.service.provenance.RowProvenance.SourceRow;
-import io.runink.servicekit.context.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,7 @@ final class SourceRows {
     }
 
     /** Describes the row at a position of a row index. */
-    static SourceRow of(
-            ServiceContext context, Node.Source source, RowIndex index, RowOrigin origin) {
+    static SourceRow of(Workspace workspace, Node.Source source, RowIndex index, RowOrigin origin) {
         List<InputFile> files = index.inputs(source.name());
         long position = origin.position();
         if (files.isEmpty()) {
@@ -46,7 +45,7 @@ final class SourceRows {
         InputFile file = files.get(several ? RowPosition.file(position) : 0);
         return of(
                 source,
-                context.workspace().shown(Path.of(file.path())),
+                workspace.shown(Path.of(file.path())),
                 several ? RowPosition.line(position) : position,
                 changed(file));
     }

@@ -1,13 +1,14 @@
 package io.runink.quarantine.queue;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.WrittenRows;
 import io.runink.service.quarantine.DeadLetter;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
 import java.io.BufferedReader;
@@ -30,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 public record DeadLetterQueue(String run, Path file) {
 
     /** Returns the directory in which the home stores the queues of past runs. */
-    public static Path folder(ServiceContext context) {
-        return FileKind.QUARANTINE.in(context.kernel().home());
+    public static Path folder(KernelInfo kernel) {
+        return FileKind.QUARANTINE.in(kernel.home());
     }
 
     /** Returns the path of a run's queue in that directory. */
-    public static Path stored(ServiceContext context, String run) {
-        return folder(context).resolve(run + ".jsonl");
+    public static Path stored(KernelInfo kernel, String run) {
+        return folder(kernel).resolve(run + ".jsonl");
     }
 
     /**
@@ -45,17 +46,17 @@ public record DeadLetterQueue(String run, Path file) {
      * @throws io.runink.api.error.RuninkException if it is not available
      */
     public static DeadLetterQueue of(
-            ServiceContext context, Supplier<BucketQueues> buckets, RunRecord run) {
+            Caller caller, KernelInfo kernel, Supplier<BucketQueues> buckets, RunRecord run) {
         if (BucketQueues.directory(run).isPresent()) {
-            return new DeadLetterQueue(run.run(), buckets.get().retain(context.caller(), run));
+            return new DeadLetterQueue(run.run(), buckets.get().retain(caller, run));
         }
         DeadLetterQueue queue =
-                find(context, run)
+                find(kernel, run)
                         .orElseThrow(() ->
                                 ServiceError.NO_REJECTED_ROWS.exception(
                                         "run '" + run.run() + "' " + whyMissing(run),
                                         "see 'runi runs show " + run.run() + "'"));
-        queue.requireRows(context, run.report());
+        queue.requireRows(kernel, run.report());
         return queue;
     }
 
@@ -69,10 +70,10 @@ public record DeadLetterQueue(String run, Path file) {
     }
 
     /** A later run without rejected rows leaves an empty file, in which no row names that run. */
-    private void requireRows(ServiceContext context, @Nullable RunReport report) {
+    private void requireRows(KernelInfo kernel, @Nullable RunReport report) {
         if (report != null
                 && report.rows().quarantined() > 0
-                && !file.equals(stored(context, run))
+                && !file.equals(stored(kernel, run))
                 && Files.isRegularFile(file)
                 && file.toFile().length() == 0) {
             throw ServiceError.NO_REJECTED_ROWS.exception(
@@ -86,8 +87,8 @@ public record DeadLetterQueue(String run, Path file) {
     }
 
     /** Returns the queue of a run; empty if it is not in a file. */
-    static Optional<DeadLetterQueue> find(ServiceContext context, RunRecord run) {
-        Path stored = stored(context, run.run());
+    static Optional<DeadLetterQueue> find(KernelInfo kernel, RunRecord run) {
+        Path stored = stored(kernel, run.run());
         if (Files.exists(stored)) {
             return Optional.of(new DeadLetterQueue(run.run(), stored));
         }

@@ -143,7 +143,8 @@ public final class LaterRuns {
                 && later.run().outputs().values().containsAll(earlier.run().outputs().values())
                 && later.run().inputs().keySet().containsAll(earlier.run().inputs().keySet())
                 && (later.run().rejected() == 0
-                        || Files.exists(DeadLetterQueue.stored(context, later.run().run())));
+                        || Files.exists(
+                                DeadLetterQueue.stored(context.kernel(), later.run().run())));
     }
 
     private boolean rereads(Completed later, Completed earlier) {

@@ -140,7 +140,7 @@ public final class QuarantineCounter {
     }
 
     private Set<String> stored() {
-        Path folder = DeadLetterQueue.folder(context);
+        Path folder = DeadLetterQueue.folder(context.kernel());
         if (Files.notExists(folder)) {
             return Set.of();
         }
@@ -161,7 +161,7 @@ public final class QuarantineCounter {
     }
 
     private void count(RunRecord run) {
-        DeadLetterQueue queue = DeadLetterQueue.find(context, run).orElse(null);
+        DeadLetterQueue queue = DeadLetterQueue.find(context.kernel(), run).orElse(null);
         RowResolutions resolutions = RejectingRun.of(context, storage, run).resolutions();
         boolean current = queue != null && queue.isCurrent();
         LaterRuns.Successors successors = later.of(run);

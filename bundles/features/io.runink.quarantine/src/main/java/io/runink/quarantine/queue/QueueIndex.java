@@ -1,5 +1,6 @@
 package io.runink.quarantine.queue;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -129,7 +130,7 @@ public final class QueueIndex {
             return this;
         }
         String[] listed =
-                DeadLetterQueue.folder(context)
+                DeadLetterQueue.folder(context.kernel())
                         .toFile()
                         .list((_, name) ->
                                 !name.startsWith(".")
@@ -150,12 +151,12 @@ public final class QueueIndex {
                             ids.getOrDefault(true, List.of()).stream()
                                     .flatMap(it -> Stream.ofNullable(recent.get(it))))
                     .filter(it -> it.status().ended())
-                    .forEach(it -> add(context, it, extension));
+                    .forEach(it -> add(context.kernel(), it, extension));
         }
         return this;
     }
 
-    private void add(ServiceContext context, RunRecord run, String extension) {
+    private void add(KernelInfo kernel, RunRecord run, String extension) {
         RunReport report = run.report();
         if (!indexed.add(run.run() + extension)
                 || report == null
@@ -169,7 +170,7 @@ public final class QueueIndex {
             queues.put(run.run(), new Queue(run, rejected));
             return;
         }
-        RereadRows found = RereadRows.of(context, run.run());
+        RereadRows found = RereadRows.of(kernel, run.run());
         found.changed().forEach((id, rows) -> queue(id).ifPresent(it -> it.changed.addAll(rows)));
         for (String id : found.corrected().keySet()) {
             queue(id).ifPresent(it -> RunDefinition.of(run).ifPresent(it.correcting::add));

@@ -52,7 +52,7 @@ public record RejectingRun(
     }
 
     public DeadLetterQueue queue() {
-        return DeadLetterQueue.of(context, storage.buckets(), run);
+        return DeadLetterQueue.of(context.caller(), context.kernel(), storage.buckets(), run);
     }
 
     /** Returns the run whose rows this one replayed; null for none. */

@@ -1,7 +1,7 @@
 package io.runink.quarantine.queue;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.json.Json;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.run.KeyTracking;
 import java.io.IOException;
@@ -29,9 +29,9 @@ public record RereadRows(
     }
 
     /** Reads the file of a run. If it is lost, rows stay open or are rejected again. */
-    public static RereadRows of(ServiceContext context, String run) {
+    public static RereadRows of(KernelInfo kernel, String run) {
         try {
-            return Json.read(Files.readAllBytes(file(context, run)), RereadRows.class);
+            return Json.read(Files.readAllBytes(file(kernel, run)), RereadRows.class);
         } catch (IOException | IllegalArgumentException e) {
             return empty();
         }
@@ -42,14 +42,14 @@ public record RereadRows(
     }
 
     /** Writes the file of a run, in place of that of an earlier attempt. */
-    public void write(ServiceContext context, String run) {
-        Path file = file(context, run);
+    public void write(KernelInfo kernel, String run) {
+        Path file = file(kernel, run);
         if (!equals(empty()) || Files.exists(file)) {
             AtomicFile.write(file, file.toString(), Json.bytes(this));
         }
     }
 
-    private static Path file(ServiceContext context, String run) {
-        return DeadLetterQueue.folder(context).resolve(run + KeyTracking.EXTENSION);
+    private static Path file(KernelInfo kernel, String run) {
+        return DeadLetterQueue.folder(kernel).resolve(run + KeyTracking.EXTENSION);
     }
 }

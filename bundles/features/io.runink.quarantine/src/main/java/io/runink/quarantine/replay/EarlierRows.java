@@ -69,7 +69,7 @@ final class EarlierRows {
 
     Map<String, KeyedSource> sources(RunRecord of) {
         return KeyedQueue.sources(
-                context,
+                context.plugins(),
                 of,
                 dags.computeIfAbsent(of.dagDigest(), it -> DagStore.ifStored(context, it)));
     }

@@ -37,28 +37,28 @@ public record ForwardedRepair(ServiceContext context, RepairTarget target, Forwa
     }
 
     public FixResult fix(RepairRequest request) {
-        return forward(ForwardedCall.FIX, request, null).result();
+        return forward(RepairCalls.FIX, request, null).result();
     }
 
     public WithdrawResult withdraw(WithdrawRequest request) {
-        return forwarder.forward(ForwardedCall.WITHDRAW, context.caller(), request);
+        return forwarder.forward(RepairCalls.WITHDRAW, context.caller(), request);
     }
 
     public ReplayResult replay(ReplayRequest request) {
-        ForwardedCall.Replayed replayed =
-                forward(ForwardedCall.REPLAY, request.repair(), request.maxWait());
+        RepairCalls.Replayed replayed =
+                forward(RepairCalls.REPLAY, request.repair(), request.maxWait());
         return new ReplayResult(RunResult.of(replayed.report()), replayed.scope());
     }
 
     public SubmittedReplay submit(ReplayRequest request) {
-        ForwardedCall.Submitted submitted =
-                forward(ForwardedCall.SUBMIT_REPLAY, request.repair(), request.maxWait());
+        RepairCalls.Submitted submitted =
+                forward(RepairCalls.SUBMIT_REPLAY, request.repair(), request.maxWait());
         return new SubmittedReplay(submitted.run(), RunStatus.PENDING.text(), submitted.scope());
     }
 
     /** Replaces the files of a request, which the voting node cannot read. */
     private <R> R forward(
-            ForwardedCall<ForwardedCall.Repair, R> call,
+            ForwardedCall<RepairCalls.Repair, R> call,
             RepairRequest request,
             @Nullable Duration wait) {
         RunRecord run = target.run(request).run();
@@ -71,7 +71,7 @@ public record ForwardedRepair(ServiceContext context, RepairTarget target, Forwa
         return forwarder.forward(
                 call,
                 context.caller(),
-                new ForwardedCall.Repair(
+                new RepairCalls.Repair(
                         run.run(),
                         request.filter(),
                         request.set(),
@@ -94,7 +94,7 @@ public record ForwardedRepair(ServiceContext context, RepairTarget target, Forwa
         } catch (IOException e) {
             throw AtomicFile.unreadable(archive.jar().toString(), e);
         }
-        DagStore.publish(context, archive.dag(), archive.digest());
+        DagStore.publish(context.kernel(), context.files(), archive.dag(), archive.digest());
         return archive.digest();
     }
 }

@@ -152,7 +152,7 @@ public final class KeySearch implements KeyTracking.Search {
             }
         }
         if (RunDefinition.of(run).isPresent()) {
-            result.write(context, run.run());
+            result.write(context.kernel(), run.run());
         }
         if (!result.corrected().isEmpty()) {
             warnings.accept(applied(result));

@@ -1,6 +1,7 @@
 package io.runink.quarantine.replay;
 
 import io.runink.api.dag.Dag;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -99,10 +100,9 @@ public final class KeyedQueue {
     }
 
     /** Returns the keyed sources of a run, given its DAG as it was compiled. */
-    static Map<String, KeyedSource> sources(
-            ServiceContext context, RunRecord run, Optional<Dag> dag) {
+    static Map<String, KeyedSource> sources(Plugins plugins, RunRecord run, Optional<Dag> dag) {
         return dag.map(Bindings.of(run)::effective)
-                .map(it -> KeyedSource.all(RowFlow.of(it, context.plugins(), it, run.report())))
+                .map(it -> KeyedSource.all(RowFlow.of(it, plugins, it, run.report())))
                 .orElse(Map.of());
     }
 
@@ -112,7 +112,7 @@ public final class KeyedQueue {
         if (queue == null || run.seen().isEmpty()) {
             return new TreeSet<>();
         }
-        Map<String, KeyedSource> sources = sources(run.context(), run.run(), run.dag());
+        Map<String, KeyedSource> sources = sources(run.context().plugins(), run.run(), run.dag());
         Predicate<RejectedRow> chosen = new RowSelection(filter).chosen();
         return new KeyedQueue(run, sources, sources)
                 .corrected(chosen.and(it -> inForce(run, queue, it.row()))).stream()
@@ -237,7 +237,7 @@ public final class KeyedQueue {
     private List<Row> read(Function<RejectedRow, Optional<Row>> select) {
         List<Row> rows = new ArrayList<>();
         String id = run.run().run();
-        Path file = DeadLetterQueue.stored(run.context(), id);
+        Path file = DeadLetterQueue.stored(run.context().kernel(), id);
         if (!now.isEmpty() && Files.exists(file)) {
             new DeadLetterQueue(id, file)
                     .read(
@@ -261,7 +261,7 @@ public final class KeyedQueue {
             Map<String, KeyedSource> sources,
             boolean evenWithdrawn) {
         List<Row> rows = new ArrayList<>();
-        new TreeMap<>(RereadRows.of(context, run).corrected())
+        new TreeMap<>(RereadRows.of(context.kernel(), run).corrected())
                 .descendingMap()
                 .forEach((id, numbers) -> {
                     RunRecord record = new StoredRuns(context).find(id).orElse(null);
@@ -269,7 +269,9 @@ public final class KeyedQueue {
                         RejectingRun earlier = RejectingRun.of(context, storage, record);
                         KeyedQueue queue =
                                 new KeyedQueue(
-                                        earlier, sources(context, record, earlier.dag()), sources);
+                                        earlier,
+                                        sources(context.plugins(), record, earlier.dag()),
+                                        sources);
                         rows.addAll(
                                 queue.corrected(it ->
                                         numbers.contains(it.row())

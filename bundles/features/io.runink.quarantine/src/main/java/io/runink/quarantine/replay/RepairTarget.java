@@ -50,7 +50,11 @@ public record RepairTarget(
         context.require(Action.RUN_START, run.herd());
         store(
                 run.run(),
-                file == null ? DeadLetterQueue.of(context, storage.buckets(), run).file() : file);
+                file == null
+                        ? DeadLetterQueue.of(
+                                        context.caller(), context.kernel(), storage.buckets(), run)
+                                .file()
+                        : file);
         return RejectingRun.of(context, storage, run);
     }
 
@@ -117,7 +121,7 @@ public record RepairTarget(
     }
 
     private void store(String run, Path file) {
-        Path stored = DeadLetterQueue.stored(context, run);
+        Path stored = DeadLetterQueue.stored(context.kernel(), run);
         // The replicated copy prevails over the file, because an erasure may have changed only it.
         context.replica()
                 .change(
@@ -131,7 +135,7 @@ public record RepairTarget(
     private void adopt(String run, Path file, Path stored) {
         try {
             if (!Files.exists(stored)) {
-                Ownership.createDirectories(DeadLetterQueue.folder(context));
+                Ownership.createDirectories(DeadLetterQueue.folder(context.kernel()));
                 Path copy = stored.resolveSibling("." + run + ".adopting");
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
                 Ownership.inherit(copy);

@@ -1,5 +1,6 @@
 package io.runink.quarantine.replay;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunRecord;
 import io.runink.api.secret.Sealer;
@@ -9,7 +10,7 @@ import io.runink.json.Json;
 import io.runink.quarantine.queue.DeadLetterQueue;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.quarantine.queue.RejectingRun;
-import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.ServiceStore;
 import io.runink.support.Sha256;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
@@ -27,10 +28,10 @@ import java.util.stream.Stream;
  * can contain personal values. A replay of rows that were rejected again starts with the same
  * changes.
  */
-record RepairsFile(ServiceContext context, Supplier<Sealer> sealer) {
+record RepairsFile(KernelInfo kernel, ServiceStore store, Supplier<Sealer> sealer) {
 
     RepairsFile(RejectingRun run) {
-        this(run.context(), run.storage().sealer());
+        this(run.context().kernel(), run.context().files(), run.storage().sealer());
     }
 
     /** Stores the changes for a replay of a run's rows, and returns their digest. */
@@ -40,7 +41,7 @@ record RepairsFile(ServiceContext context, Supplier<Sealer> sealer) {
                         .seal(RepairedSources.place(run), Json.bytes(repairs))
                         .getBytes(StandardCharsets.US_ASCII);
         String digest = Sha256.hex(sealed);
-        context.files().write(FileKind.QUARANTINE, digest + ".repairs", sealed);
+        store.write(FileKind.QUARANTINE, digest + ".repairs", sealed);
         return digest;
     }
 
@@ -50,7 +51,7 @@ record RepairsFile(ServiceContext context, Supplier<Sealer> sealer) {
         if (replay == null) {
             return new RepairedSources(new TreeMap<>());
         }
-        context.files().require(FileKind.QUARANTINE, replay.repairs() + ".repairs");
+        store.require(FileKind.QUARANTINE, replay.repairs() + ".repairs");
         Path file = file(replay);
         try {
             byte[] json =
@@ -94,6 +95,6 @@ record RepairsFile(ServiceContext context, Supplier<Sealer> sealer) {
     }
 
     private Path file(RowReplay replay) {
-        return DeadLetterQueue.folder(context).resolve(replay.repairs() + ".repairs");
+        return DeadLetterQueue.folder(kernel).resolve(replay.repairs() + ".repairs");
     }
 }

@@ -41,7 +41,7 @@ public final class ReplayDryRun {
 
     public FixResult run() {
         RunReport report;
-        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context.kernel())) {
             Path rejections = folder.path().resolve("rejected.jsonl");
             report =
                     new InternalRuns(context, InternalPurpose.COMPARISON)

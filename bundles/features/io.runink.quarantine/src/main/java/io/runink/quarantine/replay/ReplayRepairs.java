@@ -102,7 +102,10 @@ final class ReplayRepairs {
                 Optional.ofNullable(run.run().report()).stream()
                         .flatMap(it -> it.warnings().stream())
                         .anyMatch(it -> it.code().equals(QuarantineError.CORRECTED.code()));
-        int applied = Math.max(reported ? 1 : 0, RereadRows.of(run.context(), id).correctedRows());
+        int applied =
+                Math.max(
+                        reported ? 1 : 0,
+                        RereadRows.of(run.context().kernel(), id).correctedRows());
         if (applied > 0
                 && correctedRows() > 0
                 && KeyedQueue.appliedBy(run, KeyedSource.all(now)).size() < applied) {

@@ -17,7 +17,7 @@ import io.runink.compile.diagnostic.SourcePositions;
 import io.runink.compile.diagnostic.SourceText;
 import io.runink.compile.lowering.LoweredNode;
 import io.runink.compile.scenario.CompilerInputs;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.support.task.WorkspaceFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -137,7 +137,7 @@ public final class CommandCheck {
             } else if (text.contains("/")
                     && !listedDirectory(tag, text)
                     && (PATH.matcher(text).matches()
-                            || WorkspaceFile.read(workspace, text)
+                            || CompilerInputs.file(workspace, text)
                                     instanceof WorkspaceFile.Content)) {
                 files.add(argument);
             }
@@ -322,7 +322,7 @@ public final class CommandCheck {
     }
 
     private void file(SourceText argument, List<String> files) {
-        switch (WorkspaceFile.read(workspace, argument.text())) {
+        switch (CompilerInputs.file(workspace, argument.text())) {
             case WorkspaceFile.Refused it -> wrong(argument, it.what(), it.remedy());
             case WorkspaceFile.Content it -> {
                 digests.put(argument.text(), DagArchiveWriter.sha256(it.bytes()));

@@ -6,12 +6,19 @@ import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.SourceText;
+import io.runink.compile.parameter.PlaceholderCheck;
+import io.runink.support.task.TaskCompiler;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Describes the programs of Singer taps, Python generators, and tasks. */
-public record ProgramSources(PythonCheck python, DbtCheck dbt) {
+public record ProgramSources(
+        PythonCheck python,
+        PlaceholderCheck placeholders,
+        Function<String, Optional<TaskCompiler>> tools) {
 
     /** A tap and one of its streams. */
     private static final Pattern STREAM = Pattern.compile("([A-Za-z0-9][\\w.+-]{0,63})/[^{}]+");
@@ -46,19 +53,29 @@ public record ProgramSources(PythonCheck python, DbtCheck dbt) {
                     wrong(uri, "is not a dataset", "write @task(\"command\", run=[…])");
                 }
             }
-            case "dbt" -> {
-                if (task) {
-                    dbt.describe(tag);
-                } else {
-                    wrong(
-                            uri,
-                            "is not a dataset",
-                            "write @task(\"dbt\", project=\"DIRECTORY\", …)");
-                }
+            case "wait" -> {
+                // The agent waits, so there is no program to describe.
             }
             default -> {
-                // The source runs no program.
+                if (DatasetUri.program(uri.text())) {
+                    tool(tag, scheme, uri);
+                }
             }
+        }
+    }
+
+    private void tool(Tag tag, String name, SourceText uri) {
+        TaskCompiler tool = tools.apply(name).orElse(null);
+        if (tool == null) {
+            // Without a description, the task's files and secrets would not be checked.
+            wrong(
+                    uri,
+                    "cannot be checked, because the module for '" + name + "' did not start",
+                    "check the kernel log in the home for the cause, and try again");
+        } else if (tag.argument(TaskNode.NAME).isPresent()) {
+            tool.compile(new ToolTask(tag, python, placeholders));
+        } else {
+            wrong(uri, "is not a dataset", "write @task(\"" + name + "\", " + tool.example() + ")");
         }
     }
 

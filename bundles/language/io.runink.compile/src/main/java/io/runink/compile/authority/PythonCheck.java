@@ -10,7 +10,8 @@ import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.diagnostic.SourcePositions;
 import io.runink.compile.diagnostic.SourceText;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public record PythonCheck(
         }
         String file = parts.group(1);
         String function = parts.group(2);
-        if (WorkspaceFile.read(workspace, file) instanceof WorkspaceFile.Refused refused) {
+        if (CompilerInputs.file(workspace, file) instanceof WorkspaceFile.Refused refused) {
             wrong(reference.part(0, file.length()), refused.what(), refused.remedy());
             return;
         }
@@ -145,7 +146,7 @@ public record PythonCheck(
     }
 
     private Optional<String> source(String file) {
-        return WorkspaceFile.read(workspace, file) instanceof WorkspaceFile.Content(byte[] bytes)
+        return CompilerInputs.file(workspace, file) instanceof WorkspaceFile.Content(byte[] bytes)
                 ? Optional.of(new String(bytes, StandardCharsets.UTF_8))
                 : Optional.empty();
     }

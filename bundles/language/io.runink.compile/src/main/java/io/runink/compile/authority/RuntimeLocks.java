@@ -9,7 +9,8 @@ import io.runink.api.runtime.RuntimeLock;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.lowering.LoweredNode;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ public final class RuntimeLocks {
     }
 
     private static Optional<String> text(Path workspace, String file) {
-        return switch (WorkspaceFile.read(workspace, file)) {
+        return switch (CompilerInputs.file(workspace, file)) {
             case WorkspaceFile.Content it ->
                     Optional.of(new String(it.bytes(), StandardCharsets.UTF_8));
             case WorkspaceFile.Refused it when it.what().equals("does not exist") ->

@@ -10,7 +10,8 @@ import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class DatasetBinder {
     }
 
     private String content(String file, String option, Tag tag) {
-        return switch (WorkspaceFile.read(workspace, file)) {
+        return switch (CompilerInputs.file(workspace, file)) {
             case WorkspaceFile.Content it -> new String(it.bytes(), StandardCharsets.UTF_8);
             case WorkspaceFile.Refused it -> {
                 Location place = tag.argument(option).map(Tag.Argument::place).orElse(tag.place());

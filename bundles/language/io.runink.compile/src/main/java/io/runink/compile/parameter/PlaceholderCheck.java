@@ -24,9 +24,10 @@ import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.diagnostic.SourcePositions;
 import io.runink.compile.diagnostic.SourceText;
 import io.runink.compile.graph.Splits;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
 import io.runink.compile.sql.QueryFiles;
 import io.runink.compile.sql.QueryText;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -296,7 +297,7 @@ public final class PlaceholderCheck {
     }
 
     private Optional<QueryText> read(SourceText file) {
-        if (WorkspaceFile.read(request.workspace(), file.text())
+        if (CompilerInputs.file(request.workspace(), file.text())
                 instanceof WorkspaceFile.Content content) {
             String sql = new String(content.bytes(), StandardCharsets.UTF_8);
             return Optional.of(new QueryText(sql, file, true, places, Map.of()));

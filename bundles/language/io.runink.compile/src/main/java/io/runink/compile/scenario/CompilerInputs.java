@@ -1,6 +1,9 @@
 package io.runink.compile.scenario;
 
+import io.runink.support.task.WorkspaceFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -36,5 +39,18 @@ public final class CompilerInputs {
     /** Reads all inputs again, and returns whether they have the same values. */
     public boolean unchanged() {
         return checks.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    /** Reads a file of the workspace as an input of the current compilation. */
+    public static WorkspaceFile file(Path workspace, String name) {
+        WorkspaceFile file = WorkspaceFile.load(workspace, name, WorkspaceFile.SIZE_MAX);
+        require(() -> {
+            WorkspaceFile now = WorkspaceFile.load(workspace, name, WorkspaceFile.SIZE_MAX);
+            return (file instanceof WorkspaceFile.Content(byte[] old)
+                            && now instanceof WorkspaceFile.Content(byte[] bytes))
+                    ? Arrays.equals(old, bytes)
+                    : file.equals(now);
+        });
+        return file;
     }
 }

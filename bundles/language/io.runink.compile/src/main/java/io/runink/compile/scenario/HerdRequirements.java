@@ -4,6 +4,7 @@ import io.runink.api.error.Outcome;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
 import io.runink.compile.diagnostic.Problems;
+import io.runink.support.task.WorkspaceFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +37,8 @@ public final class HerdRequirements {
             return false;
         }
         String file = FOLDER + "/" + files.getFirst();
-        if (!(WorkspaceFile.read(workspace, file) instanceof WorkspaceFile.Content(byte[] bytes))) {
+        if (!(CompilerInputs.file(workspace, file)
+                instanceof WorkspaceFile.Content(byte[] bytes))) {
             return false;
         }
         String text = new String(bytes, StandardCharsets.UTF_8);

@@ -7,9 +7,10 @@ import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.diagnostic.SourcePositions;
 import io.runink.compile.diagnostic.SourceText;
+import io.runink.compile.scenario.CompilerInputs;
 import io.runink.compile.scenario.ScenarioFile;
-import io.runink.compile.scenario.WorkspaceFile;
 import io.runink.support.Sha256;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ public final class QueryFiles {
         }
         String unsaved = request.unsaved().get(name);
         return unsaved == null
-                ? WorkspaceFile.read(request.workspace(), name)
+                ? CompilerInputs.file(request.workspace(), name)
                 : new WorkspaceFile.Content(unsaved.getBytes(StandardCharsets.UTF_8));
     }
 }

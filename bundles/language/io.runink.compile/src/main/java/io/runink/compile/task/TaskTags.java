@@ -19,7 +19,8 @@ import io.runink.api.scenario.Tag.Argument;
 import io.runink.api.scenario.Tag.Value;
 import io.runink.compile.binding.FormatOptions;
 import io.runink.compile.diagnostic.Problems;
-import io.runink.compile.scenario.WorkspaceFile;
+import io.runink.compile.scenario.CompilerInputs;
+import io.runink.support.task.WorkspaceFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -352,7 +353,7 @@ public final class TaskTags {
     }
 
     private List<Argument> inlined(Argument argument, String file) {
-        return switch (WorkspaceFile.read(workspace, file)) {
+        return switch (CompilerInputs.file(workspace, file)) {
             case WorkspaceFile.Content it ->
                     List.of(
                             text(

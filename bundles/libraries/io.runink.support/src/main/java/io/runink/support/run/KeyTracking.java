@@ -1,5 +1,6 @@
 package io.runink.support.run;
 
+import io.runink.api.command.Callback;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunRecord;
 import io.runink.api.slice.SliceMessage;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Follows rejected rows through later runs by their keys. The agent calls it for its runs. */
+@Callback
 public interface KeyTracking {
     /** The extension of the file in the quarantine directory that lists what a run has found. */
     String EXTENSION = ".keys";

@@ -1,6 +1,7 @@
 package io.runink.lineage.catalog;
 
 import io.runink.api.access.Action;
+import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.ParameterBinding;
@@ -155,7 +156,8 @@ public final class PipelineDatasets {
 
     private List<Binding> reported(ServiceContext context, PipelineState pipeline) {
         List<Binding> bindings = new ArrayList<>();
-        for (PipelineParts.Use it : parts.of(context, pipeline, dag -> task(context, dag))) {
+        for (PipelineParts.Use it :
+                parts.of(context.kernel(), pipeline, dag -> task(context, dag))) {
             DatasetName.of(it.uri())
                     .map(name -> new Binding(pipeline.herd, name, it.writes(), null, it.use()))
                     .ifPresent(bindings::add);
@@ -230,25 +232,22 @@ public final class PipelineDatasets {
             }
         }
         return bindings.isEmpty() && published != null
-                ? fromLineage(context, pipeline, published.run())
+                ? fromLineage(context.kernel(), pipeline, published.run())
                 : bindings;
     }
 
     /** Resolves connections in the herd of the pipeline, not in that of the caller. */
     private static DatasetUris uris(ServiceContext context, PipelineState pipeline) {
-        return new DatasetUris(
-                new ServiceContext(context.services(), context.caller().inHerd(pipeline.herd)));
+        return new DatasetUris(context.inHerd(pipeline.herd));
     }
 
     /** Uses the final lineage event of a run whose DAG is not available. */
     private static List<Binding> fromLineage(
-            ServiceContext context, PipelineState pipeline, RunSummary run) {
+            KernelInfo kernel, PipelineState pipeline, RunSummary run) {
         List<Binding> bindings = new ArrayList<>();
         DatasetUse use = use(pipeline, run.dag(), null, run);
         try {
-            String event =
-                    new EventFiles(FileKind.LINEAGE.in(context.kernel().home()))
-                            .lastLine(run.run());
+            String event = new EventFiles(FileKind.LINEAGE.in(kernel.home())).lastLine(run.run());
             for (DataFlow flow : RunIndex.planned(pipeline.herd, pipeline.name, event)) {
                 bindings.add(new Binding(pipeline.herd, flow.to(), true, null, use));
                 flow.from()

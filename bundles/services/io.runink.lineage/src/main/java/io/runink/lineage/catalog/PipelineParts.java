@@ -1,12 +1,12 @@
 package io.runink.lineage.catalog;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.service.catalog.PipelineCatalog.DatasetUse;
 import io.runink.service.run.RunSummary;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.ReportedParts;
 import io.runink.support.home.FileKind;
@@ -40,10 +40,10 @@ final class PipelineParts {
 
     /** Omits the inputs that the task writes itself, which would look like cycles. */
     List<Use> of(
-            ServiceContext context,
+            KernelInfo kernel,
             PipelineState pipeline,
             Function<String, Optional<String>> taskNodes) {
-        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        Path lineage = FileKind.LINEAGE.in(kernel.home());
         Map<String, DatasetUse> inputs = new LinkedHashMap<>();
         Map<String, DatasetUse> outputs = new LinkedHashMap<>();
         Map<String, List<String>> upstream = new HashMap<>();

@@ -9,6 +9,8 @@ import io.runink.api.notice.Notice;
 import io.runink.api.notice.Receiver;
 import io.runink.lineage.file.EventFiles;
 import io.runink.lineage.file.LineageError;
+import io.runink.support.home.HomeStore;
+import io.runink.support.home.HomeStore.Duty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,15 +47,8 @@ final class DeliveryThreads implements AutoCloseable {
     /** Interval at which a cluster node checks whether it should deliver. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** Time for other nodes to notice their new roles and to publish their offsets. */
+    /** Time for other nodes to notice their new duties and to publish their offsets. */
     private static final Duration HANDOVER = Duration.ofSeconds(3);
-
-    /** Whose events this node delivers. */
-    private enum Role {
-        OWN,
-        ALL,
-        NONE
-    }
 
     private final Barn barn;
     private final HomeReplica replica;
@@ -158,17 +153,14 @@ final class DeliveryThreads implements AutoCloseable {
         }
     }
 
-    private Role role() {
-        if (!replica.active()) {
-            return Role.OWN;
-        }
-        return leads.getAsBoolean() ? Role.ALL : Role.NONE;
+    private Duty duty() {
+        return HomeStore.of(replica).duty(leads);
     }
 
-    /** Returns when the role of this node changes. */
+    /** Returns when the duty of this node changes. */
     private void deliver(Receiver receiver, EventFileWatcher news, CatalogClient catalogue)
             throws IOException, InterruptedException {
-        Role role = role();
+        Duty duty = duty();
         Path progress = folder.resolve(".delivered").resolve(receiver.name());
         SharedProgress shared =
                 new SharedProgress(
@@ -177,14 +169,14 @@ final class DeliveryThreads implements AutoCloseable {
                         barn.node(),
                         replica,
                         clock);
-        if (role == Role.NONE) {
-            while (role() == role) {
+        if (duty == Duty.NONE) {
+            while (duty() == duty) {
                 shared.publish();
                 Thread.sleep(POLL);
             }
             return;
         }
-        if (role == Role.ALL) {
+        if (duty == Duty.ALL) {
             Thread.sleep(HANDOVER);
             shared.await();
             shared.refresh();
@@ -200,16 +192,16 @@ final class DeliveryThreads implements AutoCloseable {
                         (runs, why) -> givenUp(receiver, runs, why),
                         EventSender.RUNS_MAX);
         Instant looked = clock.instant();
-        while (role() == role) {
+        while (duty() == duty) {
             Duration pause = courier.deliver();
-            if (role == Role.ALL) {
+            if (duty == Duty.ALL) {
                 shared.publish();
             }
             Optional<Set<String>> runs =
                     pause == null
                             ? news.next(TOGETHER, barn.alone() ? LOOK : POLL)
                             : news.next(pause, pause);
-            if (role == Role.ALL) {
+            if (duty == Duty.ALL) {
                 shared.refresh();
             }
             if (runs.isEmpty() || clock.instant().isAfter(looked.plus(LOOK))) {

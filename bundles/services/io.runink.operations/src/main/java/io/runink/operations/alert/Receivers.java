@@ -13,7 +13,6 @@ import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.alert.AlertService.ReceiverDetail;
 import io.runink.service.alert.AlertService.ReceiverRequest;
-import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +79,7 @@ public record Receivers(ServiceContext context, Supplier<Notifier> notifier) {
     }
 
     private void requireSecrets(Receiver receiver) {
-        AccessControl access = new AccessControl(context.services());
+
         notifier.get().channels().stream()
                 .filter(it -> it.name().equals(receiver.channel()))
                 .flatMap(it -> it.settings().stream())
@@ -88,7 +87,7 @@ public record Receivers(ServiceContext context, Supplier<Notifier> notifier) {
                 .flatMap(it ->
                         Stream.ofNullable(receiver.settings().get(it.name()))
                                 .filter(it.form().asMatchPredicate()))
-                .forEach(it -> access.requireSecret(context.who(), it));
+                .forEach(it -> context.requireSecret(it));
     }
 
     /** The herd may be created later, so this is not an error. */

@@ -10,7 +10,6 @@ import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Project;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Trigger;
-import io.runink.api.error.EditDistance;
 import io.runink.api.node.NodeState;
 import io.runink.api.run.QueuedRun;
 import io.runink.service.Revision;
@@ -64,10 +63,6 @@ public final class DeploymentCatalog {
     }
 
     public Collection<Deployed> all() {
-        return all(context);
-    }
-
-    private static Collection<Deployed> all(ServiceContext context) {
         return context.barn().image().automation().deployments().values();
     }
 
@@ -75,38 +70,6 @@ public final class DeploymentCatalog {
         return context.barn().image().automation().projects().values().stream()
                 .map(it -> new DeploymentService.ProjectSummary(it.herd(), it.name(), it.applies()))
                 .toList();
-    }
-
-    /**
-     * Returns a deployment by its name.
-     *
-     * @param herd empty for any
-     * @throws io.runink.api.error.RuninkException if there is none, or more than one
-     */
-    public static Deployed find(ServiceContext context, String herd, String name) {
-        Collection<Deployed> all = all(context);
-        List<Deployed> found =
-                all.stream()
-                        .filter(it -> it.deployment().name().equals(name))
-                        .filter(it -> herd.isEmpty() || it.deployment().herd().equals(herd))
-                        .toList();
-        if (found.size() == 1) {
-            return found.getFirst();
-        }
-        if (found.isEmpty()) {
-            List<String> names = all.stream().map(it -> it.deployment().name()).toList();
-            throw ServiceError.DEPLOYMENT_UNKNOWN.exception(
-                    "deployment '" + name + "' does not exist",
-                    EditDistance.nearest(name, names)
-                            .map(near ->
-                                    near.equals(name)
-                                            ? "it is in another herd; use --herd or --env"
-                                            : "did you mean '" + near + "'?")
-                            .orElse("list the deployments with 'runi deployments list'"));
-        }
-        throw ServiceError.WRONG_USAGE.exception(
-                "several herds have a deployment named '" + name + "'",
-                "specify the herd, for example --herd " + found.getFirst().deployment().herd());
     }
 
     /** Describes a deployment, without its backfills. */

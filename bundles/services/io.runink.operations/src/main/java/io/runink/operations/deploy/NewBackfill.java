@@ -15,6 +15,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.deploy.BackfillService.BackfillPlan;
 import io.runink.service.deploy.BackfillService.BackfillRequest;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.DeploymentRequests;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,7 +53,7 @@ public record NewBackfill(Backfill backfill, Deployed deployed, int size) {
                             .formatted(together, Backfill.TOGETHER_MAX),
                     "use a smaller number; runs beyond a node's capacity only wait");
         }
-        Deployed deployed = DeploymentCatalog.find(context, request.herd(), request.deployment());
+        Deployed deployed = DeploymentRequests.find(context, request.herd(), request.deployment());
         if (!deployed.deployment().workflow().isEmpty() && !context.platformBarn().upgraded()) {
             throw new RuninkException(
                     WorkflowError.noBackfill(request.deployment(), deployed.deployment().herd()));

@@ -14,6 +14,7 @@ import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.ForwardingService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ final class Execution implements CallListener {
 
     private final Services services;
     private final Supplier<ClusterAdmin> admin;
+    private final Function<String, ForwardingService> receivers;
     private final List<Problem> warnings = new CopyOnWriteArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private @Nullable Thread thread;
@@ -44,7 +47,11 @@ final class Execution implements CallListener {
     private volatile boolean closed;
     private volatile String work = "";
 
-    Execution(Services services, Supplier<ClusterAdmin> admin) {
+    Execution(
+            Services services,
+            Supplier<ClusterAdmin> admin,
+            Function<String, ForwardingService> receivers) {
+        this.receivers = receivers;
         this.services = services;
         this.admin = admin;
     }
@@ -85,21 +92,19 @@ final class Execution implements CallListener {
         return call.name().equals(Message.BACKUP)
                 ? backup(caller, Message.parse(call.request(), Message.BackupOptions.class))
                 : execute(
-                        ForwardedCall.ALL.stream()
-                                .filter(it -> it.name().equals(call.name()))
-                                .findFirst()
-                                .orElseThrow(),
+                        receivers.apply(call.name()).handler(call.name()).orElseThrow(),
                         caller,
                         call.request());
     }
 
-    private <Q, R> R execute(ForwardedCall<Q, R> call, Caller caller, String request) {
-        return call.handler().call(services, caller, Message.parse(request, call.request()));
+    private <Q, R> R execute(ForwardedCall.Handler<Q, R> handler, Caller caller, String request) {
+        return handler.method().apply(caller, Message.parse(request, handler.call().request()));
     }
 
     /** The file is deleted as soon as it is open, so that it does not outlast the transfer. */
     private Object backup(Caller caller, Message.BackupOptions options) throws IOException {
-        try (TemporaryFolder scratch = InternalRuns.scratch(new ServiceContext(services, caller))) {
+        try (TemporaryFolder scratch =
+                InternalRuns.scratch(new ServiceContext(services, caller).kernel())) {
             Path path = scratch.path().resolve("backup");
             Caller local =
                     new Caller(

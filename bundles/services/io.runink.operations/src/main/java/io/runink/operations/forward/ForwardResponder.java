@@ -8,6 +8,7 @@ import io.runink.api.secret.Sealer;
 import io.runink.json.Json;
 import io.runink.service.cluster.ClusterAdmin;
 import io.runink.servicekit.Services;
+import io.runink.servicekit.forward.ForwardingService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -43,6 +45,7 @@ public final class ForwardResponder implements NodeResponder {
     private final Supplier<Sealer> sealer;
     private final Supplier<Barn> platformBarn;
     private final Supplier<ClusterAdmin> admin;
+    private final Function<String, ForwardingService> receivers;
     private final Map<Key, Open> calls = new ConcurrentHashMap<>();
 
     @Activate
@@ -51,6 +54,8 @@ public final class ForwardResponder implements NodeResponder {
         this.sealer = services.lazy(Sealer.class);
         this.platformBarn = services.lazy(Barn.class);
         this.admin = services.lazy(ClusterAdmin.class);
+        this.receivers =
+                services.lazy(ForwardingService.class, (it, name) -> it.handler(name).isPresent());
     }
 
     @Override
@@ -101,7 +106,8 @@ public final class ForwardResponder implements NodeResponder {
             throw new IOException("it has no master key");
         }
         Key key = new Key(worker, UUID.randomUUID().toString());
-        calls.put(key, new Open(new Execution(services, admin), new AtomicBoolean(true)));
+        calls.put(
+                key, new Open(new Execution(services, admin, receivers), new AtomicBoolean(true)));
         expire(key);
         return key.id();
     }

@@ -4,7 +4,6 @@ import io.runink.api.access.Action;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.ConnectionError;
-import io.runink.api.error.EditDistance;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Environment;
 import io.runink.api.herd.EnvironmentFile;
@@ -12,21 +11,16 @@ import io.runink.api.herd.EnvironmentReader;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
 import io.runink.api.herd.IsolationLevel;
-import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
-import io.runink.service.ServiceError;
-import io.runink.service.plan.PlanService;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.deploy.Admissions;
+import io.runink.servicekit.file.EnvironmentFiles;
 import io.runink.servicekit.file.TextFile;
 import io.runink.spi.isolation.Launcher;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Reads the environments of a local caller's workspace, and stores them with their herds. */
 public record WorkspaceEnvironments(
@@ -34,7 +28,7 @@ public record WorkspaceEnvironments(
         Supplier<HerdReader> herdReader,
         Supplier<EnvironmentReader> environmentReader,
         Supplier<Launcher> launcher,
-        Supplier<PlanService> plans) {
+        Supplier<Admissions> admissions) {
 
     public WorkspaceEnvironments {
         context.workspace().requireLocal("an environment file");
@@ -45,45 +39,8 @@ public record WorkspaceEnvironments(
     }
 
     public EnvironmentFile read(String name) {
-        List<String> names = names();
-        // Only a listed name becomes part of a path.
-        if (!names.contains(name)) {
-            throw ConnectionError.ENVIRONMENT_UNKNOWN.exception(
-                    "environment '"
-                            + name
-                            + "' does not exist in this workspace"
-                            + (names.isEmpty()
-                                    ? ""
-                                    : ", expected one of " + String.join(", ", names)),
-                    EditDistance.nearest(name, names)
-                            .map(near -> "did you mean '" + near + "'?")
-                            .orElse("create " + EnvironmentFile.path(name)));
-        }
-        String file = EnvironmentFile.path(name);
-        String text = TextFile.read(context.workspace().root().resolve(file), file);
-        Plugins plugins = context.plugins();
-        List<ConnectorDescriptor> connectors =
-                Stream.concat(plugins.installed().stream(), plugins.catalogue().stream())
-                        .flatMap(it -> it.connectors().stream())
-                        .toList();
-        return context.value(
-                environmentReader.get().environment(name, text, connectors, this::content));
-    }
-
-    /** The content is sent to servers, so a link must not lead outside the workspace. */
-    private String content(String file) {
-        Path root = context.workspace().root();
-        try {
-            Path path = root.resolve(file.replace('\0', '?')).toRealPath();
-            if (!path.startsWith(root.toRealPath()) || !Files.isRegularFile(path)) {
-                throw ServiceError.UNREADABLE.exception(
-                        "'" + file + "' is not a file in the workspace",
-                        "use a relative path inside the workspace");
-            }
-            return TextFile.read(path, file);
-        } catch (IOException e) {
-            throw AtomicFile.unreadable(file, e);
-        }
+        return new EnvironmentFiles(context.caller(), context.plugins(), environmentReader.get())
+                .read(name);
     }
 
     /** Returns the isolation of a new herd, which never lets user code run inside the kernel. */
@@ -168,9 +125,7 @@ public record WorkspaceEnvironments(
         Herd changed = herd.in(file.environment());
         if (deployed && !changed.parameters().equals(herd.parameters())) {
             context.require(Action.HERD_WRITE, herd.name());
-            plans.get()
-                    .admitEnvironment(
-                            context.caller(), new PlanService.NextEnvironment(changed, Set.of()));
+            admissions.get().admitEnvironment(context.caller(), changed, Set.of());
         }
         put(changed, file);
         return changed;

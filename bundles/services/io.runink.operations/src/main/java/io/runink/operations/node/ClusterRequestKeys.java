@@ -16,6 +16,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.gateway.RequestKeys;
 import io.runink.servicekit.Services;
 import io.runink.support.Sha256;
+import io.runink.support.home.HomeStore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ public final class ClusterRequestKeys implements RequestKeys, NodeResponder {
 
     @Override
     public Optional<Earlier> reserve(Keyed request) {
-        if (!replica.get().active()) {
+        if (!HomeStore.of(replica.get()).usesFacts()) {
             return Optional.empty();
         }
         Barn barn = platformBarn.get();

@@ -14,7 +14,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.operations.settings.ClusterSettings;
 import io.runink.service.ServiceError;
 import io.runink.service.golden.GoldenResult;
-import io.runink.service.golden.GoldenTests;
+import io.runink.service.golden.OutputComparer;
 import io.runink.service.plugin.PluginService.CanaryResult;
 import io.runink.service.plugin.PluginSummary;
 import io.runink.servicekit.context.DagStore;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record PluginCanary(
         ServiceContext context,
         ClusterSettings cluster,
-        Supplier<GoldenTests> golden,
+        Supplier<OutputComparer> comparer,
         PluginAdmin plugins) {
 
     /** Repeats the run with this ID or, if it is null, the last run that used the plugin. */
@@ -44,7 +44,7 @@ public record PluginCanary(
         Plugin candidate = plugins.beside(nameOrFile);
         Plugin installed = plugins.plugin(candidate.name());
         RunRecord repeated = findRun(candidate.name(), id);
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             GoldenResult result = compare(repeated, installed, candidate, scratch.path());
             if (result.same()) {
                 cluster.deploy(context.caller(), () -> plugins.update(nameOrFile));
@@ -76,7 +76,7 @@ public record PluginCanary(
 
     private GoldenResult compare(
             RunRecord repeated, Plugin installed, Plugin candidate, Path scratch) {
-        Path jar = DagStore.fetched(context, repeated.dagDigest());
+        Path jar = DagStore.fetched(context.kernel(), context.files(), repeated.dagDigest());
         DagArchive archive = context.value(context.compiler().open(jar.toString(), jar));
         Program.unrepeatable(archive.dag(), Map.of())
                 .ifPresent(cause -> {
@@ -106,9 +106,9 @@ public record PluginCanary(
             return GoldenResult.failed(repeated.scenario(), label, after);
         }
         var outputs =
-                new GoldenTests.OutputComparison(
+                new OutputComparer.OutputComparison(
                         archive.dag(), repeated.scenario(), label, scratch, actual);
-        return golden.get().compare(context.caller(), outputs);
+        return comparer.get().compare(context.caller(), outputs);
     }
 
     static boolean completed(RunReport report) {
@@ -122,11 +122,11 @@ public record PluginCanary(
                         .filter(it -> original != null && it.text().equals(original.isolation()))
                         .findFirst()
                         .orElse(null);
-        var target = new GoldenTests.OutputFolder(archive.dag(), folder);
+        var target = new OutputComparer.OutputFolder(archive.dag(), folder);
         return new InternalRuns(context, InternalPurpose.COMPARISON)
                 .run(
                         RunRequest.builder(archive, context.workspace().root())
-                                .outputs(golden.get().outputs(context.caller(), target).uris())
+                                .outputs(comparer.get().outputs(context.caller(), target).uris())
                                 .isolation(isolation)
                                 .boundAs(repeated)
                                 .builds(List.of(build))

@@ -14,7 +14,7 @@ import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
 import io.runink.service.golden.GoldenResult;
-import io.runink.service.golden.GoldenTests;
+import io.runink.service.golden.OutputComparer;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public record SettingCanary(
         ServiceContext context,
-        Supplier<GoldenTests> golden,
+        Supplier<OutputComparer> comparer,
         Plugin plugin,
         String key,
         String value) {
@@ -57,7 +57,7 @@ public record SettingCanary(
                 .ifPresent(cause -> {
                     throw unusable("in run '" + run.run() + "', " + cause);
                 });
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             return compare(run, archive, scratch.path());
         }
     }
@@ -96,9 +96,9 @@ public record SettingCanary(
         List<String> counts = SettingEffects.differences(before, after);
         counts.forEach(label::add);
         var outputs =
-                new GoldenTests.OutputComparison(
+                new OutputComparer.OutputComparison(
                         archive.dag(), run.scenario(), label.toString(), scratch, actual);
-        GoldenResult rows = golden.get().compare(context.caller(), outputs);
+        GoldenResult rows = comparer.get().compare(context.caller(), outputs);
         return counts.isEmpty()
                 ? rows
                 : new GoldenResult(
@@ -139,11 +139,11 @@ public record SettingCanary(
     private RunReport repeat(
             RunRecord run, DagArchive archive, Path folder, Map<String, String> values) {
         RunOrigin origin = Objects.requireNonNull(run.origin());
-        var target = new GoldenTests.OutputFolder(archive.dag(), folder);
+        var target = new OutputComparer.OutputFolder(archive.dag(), folder);
         RunRequest request =
                 RunRequest.builder(archive, Path.of(origin.workspace()))
                         .inputs(origin.inputs())
-                        .outputs(golden.get().outputs(context.caller(), target).uris())
+                        .outputs(comparer.get().outputs(context.caller(), target).uris())
                         .isolation(origin.isolation())
                         .partition(origin.partition())
                         .again(

@@ -228,7 +228,7 @@ public record RunRetry(ServiceContext context, Supplier<DagRegistry> registry, R
     }
 
     private DagArchive archive(String digest) {
-        Path jar = DagStore.fetched(context, digest);
+        Path jar = DagStore.fetched(context.kernel(), context.files(), digest);
         if (!Files.exists(jar)) {
             throw ServiceError.CODE_GONE.exception(
                     "DAG '" + digest + "' of run '" + run.run() + "' is no longer stored",

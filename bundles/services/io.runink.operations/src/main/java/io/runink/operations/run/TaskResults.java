@@ -34,7 +34,7 @@ public record TaskResults(ServiceContext context, RunRecord run) {
             context.files().require(FileKind.LINEAGE, run.run());
         }
         try {
-            return ReportedParts.of(context, run.run()).stream()
+            return ReportedParts.of(context.kernel(), run.run()).stream()
                     .map(it -> RunPart.of(it, run))
                     .toList();
         } catch (RuninkException e) {

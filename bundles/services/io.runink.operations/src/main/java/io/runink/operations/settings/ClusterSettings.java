@@ -12,6 +12,7 @@ import io.runink.api.plugin.PluginAdmin;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.plugin.PluginService.NodeDifference;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public record ClusterSettings(SettingsStores stores) {
     /** Returns whether settings are shared: false if standalone, or while any node is older. */
     public boolean active() {
         try {
-            return !stores.kernel().temporary() && stores.replica().get().active();
+            return !stores.kernel().temporary() && HomeStore.of(stores.replica().get()).usesFacts();
         } catch (RuninkException starting) {
             return Facts.enabled(barn().image());
         }

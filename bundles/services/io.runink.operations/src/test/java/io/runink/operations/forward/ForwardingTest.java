@@ -17,6 +17,7 @@ import io.runink.service.Caller;
 import io.runink.service.Workspace;
 import io.runink.service.access.SecretService;
 import io.runink.servicekit.forward.ForwardedCall;
+import io.runink.servicekit.forward.ForwardingService;
 import io.runink.servicekit.testing.FakeServices;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -32,6 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ForwardingTest {
+    private static final ForwardedCall<SecretService.Detokenize, SecretService.DetokenizedValues>
+            DETOKENIZE =
+                    new ForwardedCall<>(
+                            "detokenize",
+                            SecretService.Detokenize.class,
+                            SecretService.DetokenizedValues.class);
+
     @TempDir Path home;
     private final InMemoryLinks links = new InMemoryLinks();
     private final List<Caller> callers = new CopyOnWriteArrayList<>();
@@ -45,14 +53,16 @@ final class ForwardingTest {
         voter = new FakeServices(new KernelInfo(home, home, true, Instant.EPOCH, "1"));
         voter.add(Barn.class, this, () -> barn);
         provide(Sealer.class, (_, _, _) -> true);
-        provide(
-                SecretService.class,
-                (_, _, arguments) -> {
-                    callers.add((Caller) arguments[0]);
-                    work.run();
-                    return new SecretService.DetokenizedValues(
-                            "h", "k", List.of("x".repeat(NodeLink.BYTES_MAX)));
-                });
+        ForwardingService vault =
+                () ->
+                        List.of(
+                                DETOKENIZE.to((caller, _) -> {
+                                    callers.add(caller);
+                                    work.run();
+                                    return new SecretService.DetokenizedValues(
+                                            "h", "k", List.of("x".repeat(NodeLink.BYTES_MAX)));
+                                }));
+        voter.add(ForwardingService.class, this, () -> vault);
     }
 
     private <T> void provide(Class<T> type, InvocationHandler handler) {
@@ -73,10 +83,7 @@ final class ForwardingTest {
                         "",
                         warnings::addAll);
         return new LinkForwarder(new InMemoryBarn(), links.of("n4"), voter.need(Sealer.class))
-                .forward(
-                        ForwardedCall.DETOKENIZE,
-                        caller,
-                        new SecretService.Detokenize("h", "k", List.of("t")))
+                .forward(DETOKENIZE, caller, new SecretService.Detokenize("h", "k", List.of("t")))
                 .values();
     }
 

@@ -75,7 +75,7 @@ public final class DefaultConnectionTrials implements ConnectionTrials {
         new AccessControl(services)
                 .recordOwnerChange(caller, Action.RUN_START, herd.name(), resource);
 
-        try (TemporaryFolder scratch = InternalRuns.scratch(context)) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
             InternalPipeline pipeline =
                     new InternalPipeline(
                             context, herd.name(), InternalPurpose.TEST, scratch.path());

@@ -14,14 +14,15 @@ import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.evolution.Change;
+import io.runink.api.evolution.ContractComparer;
 import io.runink.api.flow.ColumnMarks;
 import io.runink.api.herd.Herd;
-import io.runink.api.run.RunMonitor;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
 import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.context.BoundDatasets;
 import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +44,7 @@ import java.util.stream.Stream;
 public final class Admission {
 
     private final ServiceContext context;
+    private final Supplier<ContractComparer> comparer;
     private final Dag dag;
     private final String digest;
     private final boolean proposing;
@@ -62,8 +65,14 @@ public final class Admission {
     /** The versions that the next DAG must be compared with. */
     private final List<Contract> baselines = new ArrayList<>();
 
-    private Admission(ServiceContext context, Dag dag, String digest, boolean proposing) {
+    private Admission(
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Dag dag,
+            String digest,
+            boolean proposing) {
         this.context = context;
+        this.comparer = comparer;
         this.dag = dag;
         this.digest = digest;
         this.proposing = proposing;
@@ -76,7 +85,7 @@ public final class Admission {
                         : dag.herd();
         this.contracts = new RecordedContracts(context, herd);
         this.versions = HerdVersions.of(image, herd);
-        this.changes = new ExposingChanges(context, contracts, versions);
+        this.changes = new ExposingChanges(context, comparer, contracts, versions);
         this.recorder = new VersionRecorder(contracts, versions);
     }
 
@@ -86,9 +95,14 @@ public final class Admission {
      * @throws RuninkException if an approval is missing and policies exist
      */
     public static Admission check(
-            ServiceContext context, Dag dag, String digest, Destination to, boolean propose) {
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Dag dag,
+            String digest,
+            Destination to,
+            boolean propose) {
 
-        Admission admission = new Admission(context, dag, digest, propose);
+        Admission admission = new Admission(context, comparer, dag, digest, propose);
         admission.evaluate(to);
         if (!admission.problems.isEmpty() && !context.ownerOnly()) {
             String herd =
@@ -103,11 +117,12 @@ public final class Admission {
     /** Returns the problems of {@link #check}. It records nothing but the requested proposals. */
     public static List<Problem> review(
             ServiceContext context,
+            Supplier<ContractComparer> comparer,
             Dag dag,
             String digest,
             Destination destination,
             boolean propose) {
-        Admission admission = new Admission(context, dag, digest, propose);
+        Admission admission = new Admission(context, comparer, dag, digest, propose);
         admission.evaluate(destination);
         return List.copyOf(admission.problems);
     }
@@ -117,7 +132,8 @@ public final class Admission {
         dag.contracts().stream().filter(it -> !it.inferred()).forEach(this::checkContract);
         // The approval of a contract may cover the scenario too, so contracts come first.
         if (problems.isEmpty() || context.ownerOnly()) {
-            BoundDatasets datasets = destination.datasets(context, dag, image.herds().get(herd));
+            BoundDatasets datasets =
+                    destination.datasets(new DatasetUris(context), dag, image.herds().get(herd));
             checkScenario(exemptions(destination, datasets), destination);
             checkDatasets(destination, datasets.uris());
             checkReplacement(destination.deployment());
@@ -231,7 +247,11 @@ public final class Admission {
                 same.stream()
                         .anyMatch(it ->
                                 destination.isThatOf(
-                                        it, exemptions.nodes(), context, dag, stored)));
+                                        it,
+                                        exemptions.nodes(),
+                                        new DatasetUris(context),
+                                        dag,
+                                        stored)));
     }
 
     /** The masks of a dataset bind every scenario that writes it. */
@@ -243,7 +263,9 @@ public final class Admission {
                 deployments()
                         .filter(it ->
                                 it.dagDigest().equals(digest) && it.workspace().equals(workspace))
-                        .anyMatch(it -> destination.isThatOf(it, sinks, context, dag, stored));
+                        .anyMatch(it ->
+                                destination.isThatOf(
+                                        it, sinks, new DatasetUris(context), dag, stored));
         for (SinkMasks masks :
                 SinkMasks.ofDatasets(dag, uris, it -> !versions.history(it).isEmpty())) {
             String subject = "the dataset of sink '" + String.join("', '", masks.sinkNames()) + "'";
@@ -358,7 +380,7 @@ public final class Admission {
             return Optional.of(List.of());
         }
         String deployed = deployment.get().dagDigest();
-        context.need(RunMonitor.class).bringDag(deployed);
+        context.files().requestDag(deployed);
         Path jar = new DagStore(context.kernel().home()).jar(deployed);
         return context.compiler().open(deployed, jar) instanceof Outcome.Done<DagArchive> done
                 ? Optional.of(SinkMasks.ofScenario(done.value().dag()).after(List.of()))

@@ -9,13 +9,15 @@ import io.runink.service.Workspace;
 import io.runink.service.registry.ContractRegistry;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Finds contracts in files, or among the recorded versions.
  *
  * @param herd of recorded versions; empty for all
  */
-public record ContractLookup(ServiceContext context, String herd) {
+public record ContractLookup(
+        ServiceContext context, Supplier<ContractReader> contractReader, String herd) {
 
     /**
      * Returns the specified contract.
@@ -51,7 +53,8 @@ public record ContractLookup(ServiceContext context, String herd) {
     public ContractFile read(List<InputFile> files) {
         Workspace workspace = context.workspace();
         return context.value(
-                context.need(ContractReader.class)
+                contractReader
+                        .get()
                         .read(files.stream().map(workspace::relative).toList(), workspace.root()));
     }
 }

@@ -7,6 +7,7 @@ import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.support.home.FileKind;
+import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -77,7 +78,7 @@ public final class ContractStore {
     Runnable replicate(Contract contract, boolean proposed) {
         Path file =
                 locate(proposed ? "proposed-" : "", ContractHash.of(contract), contract.version());
-        boolean written = replica.active() && publish(file, contract);
+        boolean written = HomeStore.of(replica).share(() -> publish(file, contract));
         return () -> {
             if (written) {
                 boolean _ = replica.change(List.of(file), file.toFile()::delete);

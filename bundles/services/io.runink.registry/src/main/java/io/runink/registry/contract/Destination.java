@@ -8,7 +8,7 @@ import io.runink.api.parameter.Parameters;
 import io.runink.api.run.Bindings;
 import io.runink.service.registry.DagRegistry.AdmissionRequest;
 import io.runink.servicekit.context.BoundDatasets;
-import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.DatasetUris;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,8 @@ public record Destination(
                 request.deployment());
     }
 
-    BoundDatasets datasets(ServiceContext context, Dag dag, @Nullable Herd stored) {
-        return BoundDatasets.of(context, bound(dag, stored), outputs.keySet());
+    BoundDatasets datasets(DatasetUris datasetUris, Dag dag, @Nullable Herd stored) {
+        return BoundDatasets.of(datasetUris, bound(dag, stored), outputs.keySet());
     }
 
     private Dag bound(Dag dag, @Nullable Herd stored) {
@@ -63,12 +63,12 @@ public record Destination(
     boolean isThatOf(
             Deployment deployed,
             Set<String> nodes,
-            ServiceContext context,
+            DatasetUris datasetUris,
             Dag dag,
             @Nullable Herd stored) {
         Map<String, String> values = parameters == null ? null : deployed.parameters();
         return new Destination(null, values, deployed.inputs(), deployed.outputs(), "")
-                .datasets(context, dag, stored)
-                .sameAs(datasets(context, dag, stored), nodes);
+                .datasets(datasetUris, dag, stored)
+                .sameAs(datasets(datasetUris, dag, stored), nodes);
     }
 }

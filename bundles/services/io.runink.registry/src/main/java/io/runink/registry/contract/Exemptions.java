@@ -12,6 +12,7 @@ import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DatasetName;
 import io.runink.json.Json;
 import io.runink.servicekit.context.BoundDatasets;
+import io.runink.servicekit.deploy.PersonalColumns;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,9 +89,9 @@ record Exemptions(
                         : it.origin().mask().map(AppliedMask::text).orElse("");
         return "%s/%s:from:%s:%s"
                 .formatted(
-                        SinkMasks.flat(it.node().name()),
+                        PersonalColumns.flat(it.node().name()),
                         code ? "any" : it.column().name(),
-                        SinkMasks.flat(origin),
+                        PersonalColumns.flat(origin),
                         Approvals.digest(it.kind() + " " + how + " " + uri + input));
     }
 

@@ -7,6 +7,7 @@ import io.runink.api.evolution.Change;
 import io.runink.api.evolution.ContractComparer;
 import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.PersonalColumns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,12 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Finds the changes between versions that expose data, apart from those that are approved. */
-record ExposingChanges(ServiceContext context, RecordedContracts contracts, HerdVersions versions) {
+record ExposingChanges(
+        ServiceContext context,
+        Supplier<ContractComparer> comparer,
+        RecordedContracts contracts,
+        HerdVersions versions) {
 
     List<Change> of(Contract before, Contract after) {
-        return context.need(ContractComparer.class).compare(before, after).exposing();
+        return comparer.get().compare(before, after).exposing();
     }
 
     List<Change> of(
@@ -66,7 +72,7 @@ record ExposingChanges(ServiceContext context, RecordedContracts contracts, Herd
         Map<String, Field> columns = new HashMap<>();
         for (Field field : fields) {
             columns.put(field.name(), field);
-            SinkMasks.sourceColumns(contract, field).forEach(it -> columns.put(it, field));
+            PersonalColumns.sourceColumns(contract, field).forEach(it -> columns.put(it, field));
         }
         return columns;
     }

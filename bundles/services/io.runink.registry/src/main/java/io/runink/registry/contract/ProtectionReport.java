@@ -16,6 +16,7 @@ import io.runink.service.lineage.ColumnProtection.ProtectionState;
 import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.context.BoundDatasets;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.PersonalColumns;
 import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProtectionReport {
 
     private final ServiceContext context;
+    private final Supplier<DecisionLog> decisionLog;
     private final String herd;
     private final Dag dag;
     private final BoundDatasets datasets;
@@ -48,9 +51,15 @@ public final class ProtectionReport {
      *
      * @param dag as it was compiled
      */
-    public ProtectionReport(ServiceContext context, String herd, Dag dag, BoundDatasets datasets) {
+    public ProtectionReport(
+            ServiceContext context,
+            Supplier<DecisionLog> decisionLog,
+            String herd,
+            Dag dag,
+            BoundDatasets datasets) {
         this.datasets = datasets;
         this.context = context;
+        this.decisionLog = decisionLog;
         this.herd = herd;
         this.dag = dag;
         this.contracts = new RecordedContracts(context, herd);
@@ -127,7 +136,7 @@ public final class ProtectionReport {
                     "the scenario does not permit that",
                     null);
         }
-        String name = SinkMasks.flat(sink.name()) + "/" + column;
+        String name = PersonalColumns.flat(sink.name()) + "/" + column;
         return result(
                 column,
                 origin,
@@ -216,7 +225,7 @@ public final class ProtectionReport {
 
     private Map<String, String> readRecorders() {
         Map<String, String> users = new HashMap<>();
-        DecisionLog log = context.need(DecisionLog.class);
+        DecisionLog log = decisionLog.get();
         try {
             log.read(
                     log.size(),

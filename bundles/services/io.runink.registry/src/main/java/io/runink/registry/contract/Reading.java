@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.servicekit.deploy.PersonalColumns;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +18,7 @@ record Reading(String column, String source) {
         for (Node.Source source : dag.nodes(Node.Source.class).toList()) {
             Contract contract = dag.contract(source.contract());
             for (Field field : contract.fields()) {
-                SinkMasks.sourceColumns(contract, field)
+                PersonalColumns.sourceColumns(contract, field)
                         .forEach(it -> all.add(new Reading(field.name(), it)));
             }
         }

@@ -10,7 +10,6 @@ import io.runink.api.contract.Contract;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.RuninkException;
-import io.runink.api.node.NodeLink;
 import io.runink.json.ContractHash;
 import io.runink.service.ServiceError;
 import io.runink.service.registry.ContractVersion;
@@ -104,11 +103,11 @@ public record RecordedContracts(ServiceContext context, String herd) {
                             var _ = context.replica().sync();
                             return stored.get();
                         });
-        if (local.isPresent() || context.platformBarn().image().nodes().isEmpty()) {
+        if (local.isPresent()) {
             return local;
         }
-        // Files are not replicated while a node is older, or before their node has imported them.
-        Optional<Contract> fetched = ContractResponder.fetch(context.need(NodeLink.class), version);
+        Optional<Contract> fetched =
+                context.files().askPeers(it -> ContractResponder.fetch(it, version));
         fetched.ifPresent(version.proposed() ? store::propose : store::save);
         return fetched;
     }

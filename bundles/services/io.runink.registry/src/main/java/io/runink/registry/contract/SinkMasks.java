@@ -10,7 +10,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.flow.ColumnFlow;
 import io.runink.service.registry.ContractVersion;
-import io.runink.spi.connector.ColumnNames;
+import io.runink.servicekit.deploy.PersonalColumns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +105,8 @@ final class SinkMasks {
 
     private static SinkMasks ofAllSinks(Dag dag, String id) {
         SinkMasks masks = new SinkMasks(dag, id);
-        dag.nodes(Node.Sink.class).forEach(it -> masks.sinks.put(it, flat(it.name()) + "/"));
+        dag.nodes(Node.Sink.class)
+                .forEach(it -> masks.sinks.put(it, PersonalColumns.flat(it.name()) + "/"));
         return masks;
     }
 
@@ -243,18 +243,6 @@ final class SinkMasks {
         return weaker(masked(baseline.name(), baseline, masking, approved.maskTo()), baseline);
     }
 
-    /** The source columns that a column of a contract can read, as {@link ColumnNames} matches. */
-    static List<String> sourceColumns(Contract contract, Field field) {
-        String own = ColumnNames.fold(field.name());
-        boolean claimed =
-                contract.fields().stream()
-                        .anyMatch(it -> ColumnNames.fold(ColumnNames.sourceName(it)).equals(own));
-        String declared = ColumnNames.fold(ColumnNames.sourceName(field));
-        return (claimed ? Stream.of(declared) : Stream.of(declared, own))
-                .map(it -> "source:" + flat(it))
-                .toList();
-    }
-
     /**
      * Returns the columns that an approval of one source's contract must not cover, because another
      * source has a personal column of the same name. Masks are recorded by name only.
@@ -271,7 +259,7 @@ final class SinkMasks {
             for (Field field : contract.fields()) {
                 if (field.sensitive() && !own.contains(field.name())) {
                     others.add(field.name());
-                    others.addAll(sourceColumns(contract, field));
+                    others.addAll(PersonalColumns.sourceColumns(contract, field));
                 }
             }
         }
@@ -289,11 +277,6 @@ final class SinkMasks {
             }
         });
         return List.copyOf(all.values());
-    }
-
-    /** The replaced characters would make a name a path into a nested column. */
-    static String flat(String name) {
-        return name.replaceAll("[.\\[{/]", "_");
     }
 
     /** The column of {@code SINK/COLUMN}. */

@@ -7,6 +7,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.error.Problem;
+import io.runink.api.evolution.ContractComparer;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.PipelineEvents;
 import io.runink.json.ContractHash;
@@ -20,6 +21,7 @@ import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Admits DAGs, and records them in the Barn. */
@@ -28,8 +30,13 @@ public final class DagRecorder {
     private DagRecorder() {}
 
     /** Records a DAG and its contracts, if its herd is registered. */
-    public static Registration register(ServiceContext context, Dag compiled, String digest) {
-        return register(context, compiled, digest, () -> {});
+    public static Registration register(
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Supplier<PipelineEvents> events,
+            Dag compiled,
+            String digest) {
+        return register(context, comparer, events, compiled, digest, () -> {});
     }
 
     /**
@@ -38,7 +45,12 @@ public final class DagRecorder {
      * @param storeJar the action that stores it, once it is admitted
      */
     public static Registration register(
-            ServiceContext context, Dag compiled, String digest, Runnable storeJar) {
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Supplier<PipelineEvents> events,
+            Dag compiled,
+            String digest,
+            Runnable storeJar) {
         String herd = context.herd(compiled.herd());
         // The default herd is registered by its first run, not by compiling.
         Dag dag =
@@ -68,7 +80,8 @@ public final class DagRecorder {
                                             + "' or 'runi herd apply FILE' before you run the"
                                             + " DAG")));
         }
-        Admission admission = Admission.check(context, dag, digest, Destination.DECLARED, true);
+        Admission admission =
+                Admission.check(context, comparer, dag, digest, Destination.DECLARED, true);
         List<Problem> warnings = new ArrayList<>(admission.warnings());
 
         for (Contract contract : declared(dag)) {
@@ -84,10 +97,9 @@ public final class DagRecorder {
         }
         admission.record();
         storeJar.run();
-        DagStore.publish(context, dag, digest);
+        DagStore.publish(context.kernel(), context.files(), dag, digest);
         barn.submit(new BarnCommand.PutDag(dag.herd(), dag.scenario(), digest));
-        context.need(PipelineEvents.class)
-                .recorded(dag.herd(), dag, new DatasetUris(context).of(dag));
+        events.get().recorded(dag.herd(), dag, new DatasetUris(context).of(dag));
         return new Registration(true, List.copyOf(warnings), dag.herd());
     }
 
@@ -97,11 +109,15 @@ public final class DagRecorder {
      * @param herd the herd as it will be; null if it remains as it is stored
      */
     public static List<Problem> admit(
-            ServiceContext context, DagRegistry.AdmissionRequest request, @Nullable Herd herd) {
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            DagRegistry.AdmissionRequest request,
+            @Nullable Herd herd) {
         DagArchive archive = request.archive();
         Destination destination = Destination.of(herd, request);
         Admission admission =
-                Admission.check(context, archive.dag(), archive.digest(), destination, true);
+                Admission.check(
+                        context, comparer, archive.dag(), archive.digest(), destination, true);
         admission.record();
         return admission.warnings();
     }

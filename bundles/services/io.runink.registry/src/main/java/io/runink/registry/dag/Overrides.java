@@ -6,9 +6,10 @@ import io.runink.api.dag.Node;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plugin.Plugins;
 import io.runink.service.ServiceError;
+import io.runink.service.Workspace;
 import io.runink.service.registry.DagRegistry;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,19 +20,21 @@ import java.util.function.Predicate;
 /** Resolves the {@code NAME=URI} arguments that redirect the datasets of a DAG. */
 public final class Overrides {
 
-    private final ServiceContext context;
+    private final Workspace workspace;
+    private final Plugins plugins;
     private final Dag dag;
     private final List<Problem> problems = new ArrayList<>();
 
-    private Overrides(ServiceContext context, Dag dag) {
-        this.context = context;
+    private Overrides(Workspace workspace, Plugins plugins, Dag dag) {
+        this.workspace = workspace;
+        this.plugins = plugins;
         this.dag = dag;
     }
 
     /** Returns the URIs by node, or throws the problems of all arguments. */
     public static DagRegistry.ResolvedDatasets resolve(
-            ServiceContext context, DagRegistry.DatasetOverrides request) {
-        Overrides overrides = new Overrides(context, request.dag());
+            Workspace workspace, Plugins plugins, DagRegistry.DatasetOverrides request) {
+        Overrides overrides = new Overrides(workspace, plugins, request.dag());
         Map<String, String> inputs =
                 overrides.datasets("--input", request.inputs(), Node.Source.class::isInstance);
         Map<String, String> outputs =
@@ -75,7 +78,7 @@ public final class Overrides {
                         name,
                         remote(address.get().scheme()) || DatasetUri.connection(uri).isPresent()
                                 ? uri
-                                : address.get().resolve(context.workspace().directory())
+                                : address.get().resolve(workspace.directory())
                                         + (DatasetUri.folder(uri) ? "/" : ""));
             }
         }
@@ -84,7 +87,7 @@ public final class Overrides {
 
     /** Returns whether URIs of a scheme start with a host instead of a path. */
     private boolean remote(String scheme) {
-        return context.plugins().installed().stream()
+        return plugins.installed().stream()
                 .flatMap(it -> it.connectors().stream())
                 .anyMatch(it -> it.scheme().equals(scheme) && it.remote());
     }

@@ -2,16 +2,13 @@ package io.runink.registry.evolution;
 
 import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Contract;
-import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
-import io.runink.api.dag.Node;
 import io.runink.api.error.Outcome;
-import io.runink.api.evolution.Comparison;
 import io.runink.api.evolution.ContractComparer;
-import io.runink.api.evolution.Kept;
 import io.runink.service.registry.ContractDifferences.AffectedPipeline;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.BrokenPipelines;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,20 +18,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * Finds the pipelines that a new contract version breaks: those that read rows which their own
  * version rejects, and those that write rows which the new version rejects. It examines the latest
  * DAG of each scenario, and all deployed DAGs.
  */
-public final class AffectedPipelines {
+final class AffectedPipelines {
 
     private final ServiceContext context;
+    private final Supplier<ContractComparer> comparer;
     private final String herd;
 
-    public AffectedPipelines(ServiceContext context, String herd) {
+    AffectedPipelines(ServiceContext context, Supplier<ContractComparer> comparer, String herd) {
         this.context = context;
+        this.comparer = comparer;
         this.herd = herd;
     }
 
@@ -52,7 +51,8 @@ public final class AffectedPipelines {
             if (Files.exists(jar)
                     && context.compiler().open(key[1], jar)
                             instanceof Outcome.Done<DagArchive> archive) {
-                affected(key[0], key[1], dag.getValue(), archive.value().dag(), after)
+                new BrokenPipelines(comparer.get())
+                        .affected(key[0], key[1], dag.getValue(), archive.value().dag(), after)
                         .forEach(affected::add);
             }
         }
@@ -87,45 +87,5 @@ public final class AffectedPipelines {
             // This node does not store the DAG.
             return FileTime.fromMillis(0);
         }
-    }
-
-    /** Returns how a version breaks one DAG of the herd {@code of}; empty if it does not. */
-    public Stream<AffectedPipeline> affected(
-            String of, String digest, List<String> deployments, Dag dag, Contract after) {
-        return dag.contracts().stream()
-                .filter(it -> it.id().equals(after.id()) && !it.inferred())
-                .flatMap(it -> {
-                    Comparison comparison = context.need(ContractComparer.class).compare(it, after);
-                    boolean reads =
-                            comparison.forward() != Kept.YES
-                                    && dag.nodes(Node.Source.class)
-                                            .anyMatch(node -> node.contract().equals(it.name()));
-                    boolean writes =
-                            comparison.backward() != Kept.YES
-                                    && dag.nodes(Node.Sink.class)
-                                            .anyMatch(node -> node.contract().equals(it.name()));
-                    if (!reads && !writes) {
-                        return Stream.empty();
-                    }
-                    return Stream.of(
-                            new AffectedPipeline(
-                                    of,
-                                    dag.scenario(),
-                                    digest,
-                                    it.version(),
-                                    deployments,
-                                    reads,
-                                    writes,
-                                    (reads && comparison.forward() == Kept.NO)
-                                            || (writes && comparison.backward() == Kept.NO),
-                                    comparison.changes().stream()
-                                            .filter(change ->
-                                                    (reads && change.forward() != Kept.YES)
-                                                            || (writes
-                                                                    && change.backward()
-                                                                            != Kept.YES))
-                                            .map(change -> change.subject())
-                                            .toList()));
-                });
     }
 }

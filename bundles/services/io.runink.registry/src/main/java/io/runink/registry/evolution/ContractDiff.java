@@ -1,6 +1,7 @@
 package io.runink.registry.evolution;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.ContractReader;
 import io.runink.api.evolution.Change;
 import io.runink.api.evolution.Comparison;
 import io.runink.api.evolution.ContractComparer;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two versions of a contract, and finds the pipelines that the new one affects. */
@@ -30,13 +32,16 @@ public final class ContractDiff {
     private ContractDiff() {}
 
     public static ContractDifferences of(
-            ServiceContext context, ContractRegistry.DiffRequest request) {
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Supplier<ContractReader> contractReader,
+            ContractRegistry.DiffRequest request) {
         Direction required = required(request.compatible());
         String herd = request.herd();
-        ContractLookup lookup = new ContractLookup(context, herd);
+        ContractLookup lookup = new ContractLookup(context, contractReader, herd);
         Contract before = lookup.find(request.before(), "");
         Contract after = lookup.find(request.after(), before.id());
-        Comparison comparison = context.need(ContractComparer.class).compare(before, after);
+        Comparison comparison = comparer.get().compare(before, after);
         VersionStep step = comparison.step();
         Map<Example, ExampleVerdict> verdicts =
                 request.verify()
@@ -53,7 +58,7 @@ public final class ContractDiff {
                         .isPresent(),
                 !comparison.exposing().isEmpty(),
                 comparison.changes().stream().map(it -> change(it, verdicts)).toList(),
-                new AffectedPipelines(context, herd).of(after),
+                new AffectedPipelines(context, comparer, herd).of(after),
                 comparison.direction().covers(required));
     }
 

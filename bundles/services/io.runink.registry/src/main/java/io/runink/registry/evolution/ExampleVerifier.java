@@ -75,7 +75,7 @@ final class ExampleVerifier {
         if (datasets.isEmpty()) {
             return Map.of();
         }
-        try (TemporaryFolder folder = InternalRuns.scratch(context)) {
+        try (TemporaryFolder folder = InternalRuns.scratch(context.kernel())) {
             return run(folder.path(), datasets);
         } catch (RuninkException e) {
             // The comparison remains valid; its examples are reported as not run.

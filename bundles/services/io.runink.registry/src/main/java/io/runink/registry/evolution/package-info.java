@@ -1,4 +1,4 @@
-/** Compares a contract with another version, or with data. */
+/** Compares a contract with another version. */
 @NullMarked
 package io.runink.registry.evolution;
 

@@ -24,7 +24,7 @@ import io.runink.api.run.Bindings;
 import io.runink.registry.dag.Pipelines;
 import io.runink.service.DataValue;
 import io.runink.service.ServiceError;
-import io.runink.service.cluster.EngineService;
+import io.runink.service.cluster.EngineLookup;
 import io.runink.service.registry.CompilationRequest;
 import io.runink.service.registry.DagDescription;
 import io.runink.service.registry.DagDescription.EdgeGuarantees;
@@ -33,10 +33,16 @@ import io.runink.service.registry.DagDescription.ScenarioSource;
 import io.runink.service.registry.DagRegistry;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a DAG, and collects everything that is known about it before it runs. */
-public record DagExplainer(ServiceContext context, DagRegistry.DagQuery query) {
+public record DagExplainer(
+        ServiceContext context,
+        Supplier<ContractProver> prover,
+        Supplier<EngineLookup> engines,
+        Supplier<Planner> planner,
+        DagRegistry.DagQuery query) {
 
     /**
      * A description must not depend on the files, which a remote caller may not be allowed to see.
@@ -72,7 +78,7 @@ public record DagExplainer(ServiceContext context, DagRegistry.DagQuery query) {
         List<Plugin> installed = plugins.installed();
         Plan plan =
                 context.value(
-                        context.need(Planner.class)
+                        planner.get()
                                 .plan(
                                         dag,
                                         digest,
@@ -82,7 +88,7 @@ public record DagExplainer(ServiceContext context, DagRegistry.DagQuery query) {
                                         engine(),
                                         SMALL));
         List<EdgeProof> proofs =
-                context.need(ContractProver.class)
+                prover.get()
                         .prove(dag, installed.stream().flatMap(it -> it.steps().stream()).toList());
         return new DagDescription(
                 digest,
@@ -162,8 +168,7 @@ public record DagExplainer(ServiceContext context, DagRegistry.DagQuery query) {
     private @Nullable Engine engine() {
         return query.engine().isEmpty()
                 ? null
-                : context.need(EngineService.class)
-                        .resolve(context.caller(), new EngineService.EngineName(query.engine()));
+                : engines.get().resolve(context.caller(), query.engine());
     }
 
     private static EdgeGuarantees guarantees(EdgeProof proof) {

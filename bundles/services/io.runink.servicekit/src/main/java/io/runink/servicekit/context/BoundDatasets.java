@@ -30,8 +30,8 @@ public record BoundDatasets(
     private static final Set<String> SELECTING = Set.of("sheet", "table", "range");
 
     /** Resolves the datasets of a DAG whose connections and replaced URIs are bound. */
-    public static BoundDatasets of(ServiceContext context, Dag bound, Set<String> redirected) {
-        DatasetUris uris = new DatasetUris(context);
+    public static BoundDatasets of(DatasetUris datasetUris, Dag bound, Set<String> redirected) {
+        DatasetUris uris = datasetUris;
         Map<String, Map<String, List<String>>> selections = new HashMap<>();
         Map<String, String> patterns = uris.patterns(bound);
         for (Node.Source source : bound.nodes(Node.Source.class).toList()) {

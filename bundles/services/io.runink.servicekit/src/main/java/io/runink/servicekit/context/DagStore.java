@@ -1,6 +1,7 @@
 package io.runink.servicekit.context;
 
 import io.runink.api.access.Principal;
+import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
@@ -66,12 +67,12 @@ public final class DagStore {
     }
 
     /** Replicates a stored DAG and the files of its commands, before the Barn refers to them. */
-    public static void publish(ServiceContext context, Dag dag, String digest) {
-        DagStore store = new DagStore(context.kernel().home());
-        List<Path> files = new ArrayList<>(List.of(store.jar(digest)));
-        dag.sources().values().forEach(it -> files.add(store.paths.commandFile(it)));
+    public static void publish(KernelInfo kernel, ServiceStore store, Dag dag, String digest) {
+        DagStore dags = new DagStore(kernel.home());
+        List<Path> files = new ArrayList<>(List.of(dags.jar(digest)));
+        dag.sources().values().forEach(it -> files.add(dags.paths.commandFile(it)));
         // Publishing an absent file would delete it on the other nodes.
-        context.replica().publish(files.stream().filter(Files::exists).toList());
+        store.replica().publish(files.stream().filter(Files::exists).toList());
     }
 
     /** Throws if a DAG has the label {@link #INTERNAL}. */
@@ -103,7 +104,7 @@ public final class DagStore {
 
     /** Opens the pipeline of a visible run or deployment; starting it needs no read access. */
     public static DagArchive known(ServiceContext context, String digest) {
-        Path jar = fetched(context, digest);
+        Path jar = fetched(context.kernel(), context.files(), digest);
         if (!Files.exists(jar)) {
             throw unknown(digest);
         }
@@ -114,10 +115,10 @@ public final class DagStore {
      * Returns the path of a pipeline's jar, after fetching it from another node if necessary. The
      * file is missing if it was deleted or, before files are replicated, no reachable node has it.
      */
-    public static Path fetched(ServiceContext context, String digest) {
+    public static Path fetched(KernelInfo kernel, ServiceStore store, String digest) {
         return DagFiles.isDigest(digest)
-                ? context.files().fetchDag(digest)
-                : new DagStore(context.kernel().home()).jar(digest);
+                ? store.fetchDag(digest)
+                : new DagStore(kernel.home()).jar(digest);
     }
 
     /** Returns a pipeline; empty if this home does not have it, or cannot read its format. */

@@ -4,6 +4,7 @@ import io.runink.api.access.Action;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
@@ -12,7 +13,6 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
-import io.runink.api.run.Runs;
 import io.runink.servicekit.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ public final class InternalRuns {
      * Creates a directory for the outputs. It is in the home, because they may contain personal
      * data: if the process is killed, the next kernel deletes them.
      */
-    public static TemporaryFolder scratch(ServiceContext context) {
-        return TemporaryFolder.inHome(context.kernel().home());
+    public static TemporaryFolder scratch(KernelInfo kernel) {
+        return TemporaryFolder.inHome(kernel.home());
     }
 
     /** Stores a generated pipeline with another DAG in a directory, and returns it. */
@@ -89,7 +89,7 @@ public final class InternalRuns {
         RunReport report =
                 context.runUnchecked(request.rereading(purpose.addedTo(request.again())), wait);
         if (report.status().equals(RunStatus.HELD.text())) {
-            context.need(Runs.class).discard(report.run());
+            context.platformRuns().discard(report.run());
         }
         return report;
     }

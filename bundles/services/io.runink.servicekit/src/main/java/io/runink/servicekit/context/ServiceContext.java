@@ -17,6 +17,7 @@ import io.runink.api.run.Runs;
 import io.runink.service.Caller;
 import io.runink.service.ProgressListener;
 import io.runink.service.Workspace;
+import io.runink.service.run.RunCatalog;
 import io.runink.servicekit.AccessControl;
 import io.runink.servicekit.Services;
 import io.runink.support.run.Contact;
@@ -25,8 +26,23 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one service call: its caller, and the platform with that caller's rights. */
-public record ServiceContext(Services services, Caller caller) {
+/**
+ * The caller of one service call, and the platform with that caller's rights. It offers no other
+ * services: a class receives those in its constructor.
+ */
+public final class ServiceContext {
+
+    private final Services services;
+    private final Caller caller;
+
+    public ServiceContext(Services services, Caller caller) {
+        this.services = services;
+        this.caller = caller;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
 
     public KernelInfo kernel() {
         return services.kernel();
@@ -40,32 +56,36 @@ public record ServiceContext(Services services, Caller caller) {
         return caller.workspace();
     }
 
-    /** See {@link Services#need}. */
-    public <T> T need(Class<T> type) {
-        return services.need(type);
-    }
-
     public DagCompiler compiler() {
-        return need(DagCompiler.class);
+        return services.need(DagCompiler.class);
     }
 
     /** Returns the Barn with the caller's rights. */
     public Barn barn() {
-        return need(Barn.class).as(who());
+        return services.need(Barn.class).as(who());
     }
 
     /** Returns the Barn with the platform's rights. Check the caller's before exposing its data. */
     public Barn platformBarn() {
-        return need(Barn.class);
+        return services.need(Barn.class);
     }
 
     public Plugins plugins() {
-        return need(Plugins.class);
+        return services.need(Plugins.class);
     }
 
     /** Returns the runs with the caller's rights. */
     public Runs runs() {
-        return need(Runs.class).as(who());
+        return services.need(Runs.class).as(who());
+    }
+
+    /** Returns the runs with the platform's rights. */
+    Runs platformRuns() {
+        return services.need(Runs.class);
+    }
+
+    RunCatalog catalog() {
+        return services.need(RunCatalog.class);
     }
 
     /** See {@link Services#replica}. */
@@ -73,12 +93,21 @@ public record ServiceContext(Services services, Caller caller) {
         return services.replica();
     }
 
-    public HomeStore files() {
-        return new HomeStore(this);
+    public ServiceStore files() {
+        return new ServiceStore(services, who());
     }
 
     public ServiceContext as(Principal other) {
         return new ServiceContext(services, caller.as(other));
+    }
+
+    public ServiceContext inHerd(String herd) {
+        return new ServiceContext(services, caller.inHerd(herd));
+    }
+
+    /** See {@link Services#client}. */
+    public boolean client() {
+        return services.client();
     }
 
     /** See {@link Workspace#at}. */
@@ -140,7 +169,7 @@ public record ServiceContext(Services services, Caller caller) {
 
     /** Returns whether no policy exists, in which case there is no second user to approve. */
     public boolean ownerOnly() {
-        return need(Barn.class).image().governance().policies().isEmpty();
+        return services.need(Barn.class).image().governance().policies().isEmpty();
     }
 
     /** See {@link AccessControl#may}. */
@@ -161,6 +190,11 @@ public record ServiceContext(Services services, Caller caller) {
     /** See {@link AccessControl#denied}. */
     public RuninkException denied(String action, String herd, RuninkException error) {
         return new AccessControl(services).denied(who(), action, herd, error);
+    }
+
+    /** See {@link AccessControl#requireSecret}. */
+    public void requireSecret(String secret) {
+        new AccessControl(services).requireSecret(who(), secret);
     }
 
     /** See {@link AccessControl#requireSomewhere}. */

@@ -1,7 +1,6 @@
 package io.runink.servicekit.context;
 
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.Runs;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
@@ -22,7 +21,7 @@ public record StoredRuns(ServiceContext context) {
 
     /** Returns the run with exactly this ID. */
     public Optional<RunRecord> find(String id) {
-        return context.need(Runs.class)
+        return context.platformRuns()
                 .find(id)
                 .filter(it -> it.run().equals(id))
                 .or(() -> catalog().recorded(Set.of(id)).findFirst());
@@ -64,11 +63,11 @@ public record StoredRuns(ServiceContext context) {
     }
 
     private List<RunRecord> recent() {
-        return context.need(Runs.class).list();
+        return context.platformRuns().list();
     }
 
     RunCatalog catalog() {
         context.files().require(FileKind.HISTORY);
-        return context.need(RunCatalog.class);
+        return context.catalog();
     }
 }

@@ -1,5 +1,6 @@
 package io.runink.servicekit.history;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.run.RunRecord;
 import io.runink.api.task.TaskPart;
@@ -43,8 +44,8 @@ public final class PartCopies {
     private int runs;
 
     /** Returns the IDs of the runs, in all herds, whose parts this home has. */
-    public static Set<String> stored(ServiceContext context) {
-        Path directory = FileKind.LINEAGE.in(context.kernel().home()).resolve(PartFile.DIRECTORY);
+    public static Set<String> stored(KernelInfo kernel) {
+        Path directory = FileKind.LINEAGE.in(kernel.home()).resolve(PartFile.DIRECTORY);
         return runs(Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of));
     }
 
@@ -69,7 +70,7 @@ public final class PartCopies {
         }
         Set<String> awaited =
                 runs(context.replica().sync().stream().filter(FileKind.LINEAGE::contains));
-        Set<String> ids = new HashSet<>(stored(context));
+        Set<String> ids = new HashSet<>(stored(context.kernel()));
         ids.addAll(awaited);
         PartCopies all = new PartCopies();
         if (ids.isEmpty()) {

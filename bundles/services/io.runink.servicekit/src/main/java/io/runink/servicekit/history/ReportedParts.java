@@ -1,11 +1,11 @@
 package io.runink.servicekit.history;
 
+import io.runink.api.command.KernelInfo;
 import io.runink.api.error.Location;
 import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
 import java.io.IOException;
@@ -19,8 +19,8 @@ public final class ReportedParts {
     /**
      * Returns none if they have expired. In a cluster, the caller must first require the lineage.
      */
-    public static List<TaskPart> of(ServiceContext context, String run) {
-        return in(FileKind.LINEAGE.in(context.kernel().home()), run);
+    public static List<TaskPart> of(KernelInfo kernel, String run) {
+        return in(FileKind.LINEAGE.in(kernel.home()), run);
     }
 
     /** Reads from a lineage directory. */

@@ -28,7 +28,26 @@ public final class FakeServices implements ServiceLookup {
                     "compliance",
                     "operations",
                     "audit",
-                    "lineage");
+                    "lineage",
+                    "consumers",
+                    "dbt",
+                    "delivery",
+                    "refresh",
+                    "scaffold");
+
+    /** The services whose component is named after another interface. */
+    private static final Map<String, String> COMPONENTS =
+            Map.of(
+                    "DeploymentListener",
+                    "ConsumerService",
+                    "EngineLookup",
+                    "EngineService",
+                    "OutdatedScenarios",
+                    "RefreshService",
+                    "OutputComparer",
+                    "GoldenTests",
+                    "RestoreListener",
+                    "ErasureLog");
 
     private record Registration(Object key, Supplier<?> service) {}
 
@@ -70,10 +89,10 @@ public final class FakeServices implements ServiceLookup {
     }
 
     private <T> Optional<T> implementation(Class<T> type) {
+        String name = COMPONENTS.getOrDefault(type.getSimpleName(), type.getSimpleName());
         for (String module : MODULES) {
             try {
-                Class<?> found =
-                        Class.forName("io.runink." + module + ".Default" + type.getSimpleName());
+                Class<?> found = Class.forName("io.runink." + module + ".Default" + name);
                 return Optional.of(
                         type.cast(found.getConstructor(Services.class).newInstance(provider)));
             } catch (ClassNotFoundException e) {

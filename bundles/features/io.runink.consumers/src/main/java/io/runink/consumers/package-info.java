@@ -1,0 +1,5 @@
+/** Finds, watches and releases the consumers of change logs. */
+@NullMarked
+package io.runink.consumers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package io.runink.refresh.state;
+
+import io.runink.servicekit.history.RunGroup;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Follows the rows of one period through the jobs that hold the rows of all periods. Without this,
+ * a late file would not reach a past partition that reads it through such a table.
+ */
+final class Arrivals {
+
+    private final JobGraph graph;
+    private final Gaps gaps;
+    private final Predicate<Job> lacking;
+    private final Job reader;
+    private final Map<Job, Instant> known = new HashMap<>();
+
+    /**
+     * Creates the view of a reader.
+     *
+     * @param lacking whether a job still lacks rows
+     */
+    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> lacking, Job reader) {
+        this.graph = graph;
+        this.gaps = gaps;
+        this.lacking = lacking;
+        this.reader = reader;
+    }
+
+    /**
+     * Returns when an input last gained such rows: {@link StateRules#OPEN} if it still lacks some,
+     * and {@link RunGroup#NEVER} if no partition writes any.
+     */
+    Instant of(JobGraph.Edge edge) {
+        Job writer = edge.writer();
+        Footprint.Input input = edge.input();
+        if (input == null || input.reference() != Footprint.Reference.NONE) {
+            return RunGroup.NEVER;
+        }
+        if (writer.definition().partition().isEmpty()
+                || (writer.shared != null && !input.partitioned())) {
+            return through(writer.representative());
+        }
+        if (!writer.footprint().overlaps(reader.footprint())) {
+            return RunGroup.NEVER;
+        }
+        return lacking.test(writer) ? StateRules.OPEN : edge.changed();
+    }
+
+    private Instant through(Job job) {
+        // The preliminary value ends a cycle.
+        Instant earlier = known.putIfAbsent(job, RunGroup.NEVER);
+        if (earlier != null) {
+            return earlier;
+        }
+        List<DeferredRows> inputs =
+                graph.edges(job).stream()
+                        .flatMap(it -> Stream.ofNullable(it.input()))
+                        .distinct()
+                        .map(it -> DeferredRows.of(job, it))
+                        .toList();
+        Instant available =
+                graph.edges(job).stream().map(this::of).reduce(RunGroup.NEVER, RunGroup::later);
+        // Unless a partition wrote them, deferred rows may belong to any period.
+        Instant written =
+                graph.edges(job).stream()
+                                .allMatch(it ->
+                                        it.writer().definition().partition().isEmpty()
+                                                || it.writer().shared != null)
+                        ? inputs.stream()
+                                .map(it -> it.deferringAt(reader.firstRead()))
+                                .reduce(available, RunGroup::later)
+                        : available;
+        if (written.equals(RunGroup.NEVER)) {
+            return written;
+        }
+        Instant read =
+                inputs.stream()
+                        .map(it -> it.after(written))
+                        .reduce(RunGroup.NEVER, RunGroup::later);
+        Instant arrived =
+                gaps.missed(job).stream()
+                        .filter(it -> it.period().until().equals(available))
+                        .map(it -> it.gap().until())
+                        .reduce(read, RunGroup::later);
+        known.put(job, arrived);
+        return arrived;
+    }
+}

@@ -1,0 +1,164 @@
+package io.runink.refresh.state;
+
+import io.runink.api.barn.Automation;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Triggers;
+import io.runink.api.error.RuninkException;
+import io.runink.api.herd.Herd;
+import io.runink.api.run.Bindings;
+import io.runink.api.scenario.WorkflowStep;
+import io.runink.api.workflow.Workflow;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.RunGroup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the jobs that a deployment is expected to have built. */
+record DeployedJobs(
+        ServiceContext context,
+        Triggers triggers,
+        Footprints footprints,
+        Automation state,
+        Herd herd,
+        Deployed deployed) {
+
+    /** Returns a job for each scenario, partition and row of {@code @each}, given the past runs. */
+    List<Job> of(List<RunGroup> runs, List<RunDefinition> unfinished) {
+        Map<String, List<RunGroup>> byPartition =
+                runs.stream().collect(Collectors.groupingBy(it -> it.definition().partition()));
+        List<Job> jobs = new ArrayList<>();
+        ExpectedPartitions expected = new ExpectedPartitions(deployed, triggers.partitions());
+        List<RunGroup> begun = new ArrayList<>(runs);
+        unfinished.stream()
+                .filter(it ->
+                        Deployment.key(it.herd(), it.deployment())
+                                .equals(deployed.deployment().key()))
+                .forEach(it -> begun.add(RunGroup.empty(it)));
+        for (String partition : expected.of(begun, state.backfills().values())) {
+            for (Deployment member : deployed.deployment().members()) {
+                jobs.addAll(
+                        jobs(member, partition, byPartition.getOrDefault(partition, List.of())));
+            }
+        }
+        return jobs;
+    }
+
+    private List<Job> jobs(Deployment member, String partition, List<RunGroup> runs) {
+        Dag dag = footprints.deployedDag(context, member.dagDigest()).orElse(null);
+        if (dag == null) {
+            return List.of(invalid(member, partition, runs, "this node cannot read its DAG"));
+        }
+        List<Job> jobs = new ArrayList<>();
+        try {
+            for (Map<String, String> values : values(member, dag, partition, runs)) {
+                RunDefinition definition =
+                        definition(
+                                member,
+                                Bindings.of(herd, dag, values, member.inputs(), member.outputs())
+                                        .partitioned(partition));
+                Job job =
+                        new Job(
+                                definition,
+                                footprints.of(context, definition).orElseThrow(),
+                                deployed);
+                job.complete =
+                        PartitionKey.parse(partition)
+                                .filter(deployed.complete()::contains)
+                                .isPresent();
+                jobs.add(job);
+            }
+            return jobs;
+        } catch (RuninkException e) {
+            return List.of(invalid(member, partition, runs, e.problems().getFirst().text()));
+        }
+    }
+
+    /** The rows of {@code @each} are known from their runs, and from the latest workflow. */
+    private List<Map<String, String>> values(
+            Deployment member, Dag dag, String partition, List<RunGroup> runs) {
+        WorkflowStep step = dag.policy().step();
+        if (step == null || step.items().isEmpty()) {
+            return List.of(member.parameters());
+        }
+        Stream<SortedMap<String, String>> ran =
+                runs.stream()
+                        .map(RunGroup::definition)
+                        .filter(it -> it.scenario().equals(member.scenario()))
+                        .map(it -> it.bindings().parameters());
+        return Stream.concat(ran, latestRows(member, partition))
+                .filter(it -> it.keySet().containsAll(step.items()))
+                .map(row -> {
+                    Map<String, String> values = new TreeMap<>(row);
+                    values.keySet().retainAll(step.items());
+                    member.parameters().forEach(values::putIfAbsent);
+                    return values;
+                })
+                .distinct()
+                .toList();
+    }
+
+    private Stream<SortedMap<String, String>> latestRows(Deployment member, String partition) {
+        Workflow latest =
+                state.workflows().values().stream()
+                        .filter(it ->
+                                it.herd().equals(member.herd())
+                                        && it.deployment().equals(member.name()))
+                        .filter(it ->
+                                it.launch().origin().asDeployed()
+                                        && it.launch().origin().partition().equals(partition))
+                        .max(Comparator.comparing(it -> it.launch().started()))
+                        .orElse(null);
+        return latest == null
+                ? Stream.empty()
+                : latest.parts().keySet().stream()
+                        .filter(Workflow::isRow)
+                        .filter(it -> latest.member(it).step().scenario().equals(member.scenario()))
+                        .map(latest::values);
+    }
+
+    /** Returns a failed job with the outputs of the earlier runs. */
+    private Job invalid(Deployment member, String partition, List<RunGroup> runs, String reason) {
+        Map<String, String> outputs =
+                runs.stream()
+                        .filter(it -> it.definition().scenario().equals(member.scenario()))
+                        .flatMap(it -> Stream.ofNullable(it.completed()))
+                        .max(EndedRun.BY_END)
+                        .map(EndedRun::outputs)
+                        .orElse(Map.of());
+        Job job =
+                new Job(
+                        definition(
+                                member,
+                                new Bindings(
+                                        partition,
+                                        new TreeMap<>(),
+                                        new TreeMap<>(),
+                                        new TreeMap<>())),
+                        Footprint.reported(outputs),
+                        deployed);
+        job.refusal = reason;
+        return job;
+    }
+
+    private static RunDefinition definition(Deployment it, Bindings bindings) {
+        return new RunDefinition(
+                it.herd(),
+                it.scenario(),
+                it.name(),
+                it.dagDigest(),
+                it.workspace(),
+                bindings,
+                false);
+    }
+}

@@ -1,0 +1,52 @@
+package io.runink.refresh.state;
+
+import io.runink.api.dag.Dag;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Caches DAGs and footprints from one evaluation to the next. Not safe for concurrent use. */
+final class Footprints {
+    private final Map<String, Dag> dags = new HashMap<>();
+    private Map<RunDefinition, Footprint> previous = Map.of();
+    private Map<RunDefinition, Footprint> used = new HashMap<>();
+    private final Set<String> deployed = new HashSet<>();
+
+    /** Returns a deployed DAG, which remains cached; empty if this node cannot read it. */
+    Optional<Dag> deployedDag(ServiceContext context, String digest) {
+        deployed.add(digest);
+        return dag(context, digest);
+    }
+
+    private Optional<Dag> dag(ServiceContext context, String digest) {
+        if (!dags.containsKey(digest)) {
+            DagStore.ifStored(context, digest).ifPresent(it -> dags.put(digest, it));
+        }
+        return Optional.ofNullable(dags.get(digest));
+    }
+
+    /** Returns the footprint of a definition; empty if this node cannot read its DAG. */
+    Optional<Footprint> of(ServiceContext context, RunDefinition definition) {
+        Optional<Footprint> found =
+                Optional.ofNullable(previous.get(definition))
+                        .or(() -> Optional.ofNullable(used.get(definition)))
+                        .or(() ->
+                                dag(context, definition.dag())
+                                        .map(it -> Footprint.of(context, definition, it)));
+        found.ifPresent(it -> used.put(definition, it));
+        return found;
+    }
+
+    /** Removes what was not used since the last call. */
+    void sweep() {
+        previous = used;
+        used = new HashMap<>();
+        dags.keySet().retainAll(deployed);
+        deployed.clear();
+    }
+}

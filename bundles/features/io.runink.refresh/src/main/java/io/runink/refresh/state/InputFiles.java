@@ -1,0 +1,95 @@
+package io.runink.refresh.state;
+
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.dag.DatasetUri;
+import io.runink.servicekit.history.EndedRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds out whether the local files of an input have changed, without reading them. */
+final class InputFiles {
+
+    private InputFiles() {}
+
+    static List<Path> of(Footprint.Input input) {
+        return DatasetUri.file(input.uri()).map(it -> DatasetFiles.of(it.path())).orElse(List.of());
+    }
+
+    /** An input without files may have been archived, or be on another node, so it is unchanged. */
+    static boolean differ(Footprint.Input input, EndedRun run) {
+        List<Path> files = of(input);
+        EndedRun.Read read = run.inputs().get(input.source().name());
+        return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
+                || (!input.partitioned() && redirected(input, files, run.from()))
+                || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
+    }
+
+    /**
+     * Swapping a directory or a link changes the time of no file. Tools that restore the time of a
+     * directory look like this too, so a delivery would outdate all partitions if they counted.
+     */
+    private static boolean redirected(Footprint.Input input, List<Path> files, Instant read) {
+        Path root = DatasetUri.file(input.uri()).map(it -> it.path()).orElse(null);
+        while (root != null && !Files.isDirectory(root)) {
+            root = root.getParent();
+        }
+        if (root == null) {
+            return false;
+        }
+        Set<Path> seen = new HashSet<>();
+        for (Path file : files) {
+            for (Path it = file; it != null && seen.add(it); it = it.getParent()) {
+                if ((it.startsWith(root) || Files.isSymbolicLink(it)) && movedAfter(it, read)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** A new entry sets both times of a directory, whereas a rename sets only its change time. */
+    private static boolean movedAfter(Path path, Instant time) {
+        try {
+            Map<String, Object> status =
+                    Files.readAttributes(
+                            path,
+                            "unix:ctime,lastModifiedTime,isSymbolicLink",
+                            LinkOption.NOFOLLOW_LINKS);
+            return status.get("ctime") instanceof FileTime changed
+                    && changed.toInstant().isAfter(time)
+                    && (Boolean.TRUE.equals(status.get("isSymbolicLink"))
+                            || !changed.equals(status.get("lastModifiedTime")));
+        } catch (IOException e) {
+            // The path was removed after it was listed.
+            return true;
+        }
+    }
+
+    private static boolean replaced(List<Path> files, EndedRun.Read read) {
+        return files.size() < read.files()
+                || (files.size() == read.files()
+                        && read.bytes() >= 0
+                        && read.bytes()
+                                != files.stream().mapToLong(it -> it.toFile().length()).sum());
+    }
+
+    /**
+     * Unlike the modification time, the status change time also reveals a file that was moved in.
+     */
+    static Instant changed(Path file) {
+        try {
+            return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant();
+        } catch (IOException e) {
+            // The file was removed after it was listed.
+            return Instant.MAX;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.runink.refresh.state;
+
+import io.runink.api.dag.Node;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.PartDatasets;
+import io.runink.servicekit.history.WriteEffect;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds the datasets that the parts of tasks have reported to the footprints of their jobs. */
+final class JobParts {
+    private JobParts() {}
+
+    /**
+     * Extends the jobs, and retires the manual ones whose datasets now belong to another.
+     *
+     * @param parts is called only for the runs of tasks
+     */
+    static void addTo(List<Job> jobs, Function<String, PartDatasets> parts) {
+        jobs.stream().filter(it -> it.declared.task() != null).forEach(it -> extend(it, parts));
+        List<Job> reporting = jobs.stream().filter(it -> !it.reported.isEmpty()).toList();
+        if (reporting.isEmpty()) {
+            return;
+        }
+        Set<String> deployed =
+                identities(
+                        jobs.stream()
+                                .filter(it -> it.deployed().isPresent())
+                                .flatMap(it -> it.footprint().written().stream()));
+        for (Job job : jobs) {
+            if (job.deployed().isEmpty()) {
+                job.replaced |=
+                        job.footprint().written().stream()
+                                        .map(DatasetOverlap::identity)
+                                        .anyMatch(deployed::contains)
+                                || reporting.stream().anyMatch(it -> succeeds(it, job));
+                job.retired |= job.replaced;
+            }
+        }
+    }
+
+    /** Returns whether a renamed or moved scenario has since built all outputs of a job. */
+    private static boolean succeeds(Job later, Job job) {
+        return !job.reported.isEmpty()
+                && later.definition().partition().equals(job.definition().partition())
+                && (job.declared.step() == null || !later.workflowKey().equals(job.workflowKey()))
+                && later.read().isAfter(job.latest().orElseThrow().until())
+                && later.reported.containsAll(job.reported);
+    }
+
+    /** A DAG that has not completed a run is assumed to use the datasets of its predecessor. */
+    private static void extend(Job job, Function<String, PartDatasets> parts) {
+        Set<EndedRun> runs = new LinkedHashSet<>();
+        job.built().ifPresent(runs::add);
+        job.latest().ifPresent(runs::add);
+        Set<String> inputs = new LinkedHashSet<>();
+        for (EndedRun run : runs) {
+            PartDatasets found = parts.apply(run.run());
+            inputs.addAll(found.inputs());
+            job.reported.addAll(run.error().isEmpty() ? found.built() : found.outputs());
+            job.partsDamaged |= found.damaged();
+        }
+        job.built().ifPresent(it -> job.attempts = parts.apply(it.run()).attempts());
+        inputs.removeAll(job.reported);
+        job.extend(with(job.declared, inputs, job.reported));
+        job.versions.replaceAll(it ->
+                it.runs().runs().anyMatch(runs::contains)
+                        ? new Job.Version(it.runs(), with(it.footprint(), inputs, job.reported))
+                        : it);
+    }
+
+    private static Footprint with(Footprint declared, Set<String> read, Set<String> written) {
+        Node.Source task = declared.task();
+        if (task == null) {
+            return declared;
+        }
+        List<Footprint.Input> inputs = new ArrayList<>(declared.inputs());
+        for (String uri : except(read, declared.read())) {
+            inputs.add(
+                    new Footprint.Input(task, uri, false, false, false, Footprint.Reference.NONE));
+        }
+        List<Footprint.Output> outputs = new ArrayList<>(declared.outputs());
+        for (String uri : except(written, declared.written())) {
+            outputs.add(
+                    new Footprint.Output(task.name(), uri, false, WriteEffect.UNKNOWN, List.of()));
+        }
+        return new Footprint(
+                inputs,
+                outputs,
+                declared.step(),
+                declared.unsafeTask(),
+                declared.approval(),
+                declared.stepUsesPartition(),
+                declared.firstHour(),
+                declared.lastHour(),
+                task);
+    }
+
+    private static List<String> except(Set<String> reported, List<String> declared) {
+        Set<String> known = identities(declared.stream());
+        return reported.stream()
+                .filter(it -> known.isEmpty() || !known.contains(DatasetOverlap.identity(it)))
+                .toList();
+    }
+
+    private static Set<String> identities(Stream<String> uris) {
+        return uris.distinct().map(DatasetOverlap::identity).collect(Collectors.toSet());
+    }
+}

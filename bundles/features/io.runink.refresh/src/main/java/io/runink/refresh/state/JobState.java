@@ -1,0 +1,77 @@
+package io.runink.refresh.state;
+
+import io.runink.service.refresh.DatasetState;
+import java.util.List;
+
+/**
+ * The state of a job's datasets.
+ *
+ * @param reason a clause that explains it; empty if there is nothing to explain
+ * @param missed the changes behind its bookmark that are neither applied nor accepted, newest first
+ */
+public record JobState(Cause cause, String reason, List<MissedRows> missed) {
+    static final JobState CURRENT = new JobState(Cause.NONE, "");
+
+    JobState(Cause cause, String reason) {
+        this(cause, reason, List.of());
+    }
+
+    /** The reasons for a state. */
+    public enum Cause {
+        NONE(DatasetState.CURRENT),
+        /** Its own rows or those of an input are in quarantine, or a run waits for a user. */
+        ROWS_MISSING(DatasetState.INCOMPLETE),
+        /** It has missed rows that only a user can correct. */
+        UNCORRECTABLE(DatasetState.INCOMPLETE),
+        UPSTREAM_MISSING(DatasetState.INCOMPLETE),
+        NEVER_BUILT(DatasetState.INCOMPLETE),
+        UPSTREAM(DatasetState.OUTDATED),
+        DEFINITION(DatasetState.OUTDATED),
+        INPUT(DatasetState.OUTDATED),
+        /** An input has gained repaired rows. */
+        REPAIR(DatasetState.OUTDATED),
+        /** Likewise, and a bookmark may have passed them, so all rows must be read again. */
+        REPAIR_BEHIND_BOOKMARK(DatasetState.OUTDATED),
+        FAILURE(DatasetState.FAILED);
+
+        private final DatasetState state;
+
+        Cause(DatasetState state) {
+            this.state = state;
+        }
+    }
+
+    public DatasetState state() {
+        return cause.state;
+    }
+
+    /** Returns whether the job or one that it depends on must run. */
+    public boolean pending() {
+        return cause != Cause.NONE && cause != Cause.ROWS_MISSING && cause != Cause.UNCORRECTABLE;
+    }
+
+    /** Returns whether its next regular run would meet rows that it has already read. */
+    public boolean imminent() {
+        return missed.stream().anyMatch(MissedRows::imminent);
+    }
+
+    /**
+     * Returns whether its next run must ignore its bookmarks. Rewritten rows can cause failures.
+     */
+    public boolean needsReread() {
+        return cause == Cause.REPAIR_BEHIND_BOOKMARK
+                || (cause == Cause.FAILURE
+                        && imminent()
+                        && missed.stream().allMatch(MissedRows::correctable));
+    }
+
+    /** Returns whether a user can accept its missed rows. */
+    public boolean acceptable() {
+        return missed.stream().anyMatch(it -> !it.imminent());
+    }
+
+    /** Returns whether the job must run even if no other does. */
+    public boolean due() {
+        return pending() && cause != Cause.UPSTREAM && cause != Cause.UPSTREAM_MISSING;
+    }
+}

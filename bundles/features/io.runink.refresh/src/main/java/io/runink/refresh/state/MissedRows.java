@@ -1,0 +1,36 @@
+package io.runink.refresh.state;
+
+import io.runink.servicekit.history.RunGroup.Period;
+import java.time.Instant;
+
+/**
+ * A change that affects rows behind a job's bookmark, so that its regular runs miss them or append
+ * them twice.
+ *
+ * @param period when the rows were missing from the input
+ * @param correctable whether a refresh can apply it by reading all rows again
+ * @param imminent whether the next run causes the damage, so that nothing can be accepted yet
+ * @param reread when such a run ended; {@link StateRules#OPEN} if there was none
+ * @param accepted when a user accepted the outputs instead; {@link StateRules#OPEN} if none has
+ */
+public record MissedRows(
+        Period period,
+        String reason,
+        boolean correctable,
+        boolean imminent,
+        Instant reread,
+        Instant accepted) {
+
+    /** Returns the period in which the rows were missing from the job's outputs. */
+    Period gap() {
+        return new Period(period.from(), wasAccepted() ? accepted : reread);
+    }
+
+    boolean wasAccepted() {
+        return accepted.isBefore(reread);
+    }
+
+    boolean open() {
+        return gap().until().equals(StateRules.OPEN);
+    }
+}

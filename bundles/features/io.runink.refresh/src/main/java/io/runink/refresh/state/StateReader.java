@@ -1,0 +1,219 @@
+package io.runink.refresh.state;
+
+import io.runink.api.access.Principal;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.BarnRecord;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Triggers;
+import io.runink.api.herd.Herd;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.service.Caller;
+import io.runink.service.provenance.ErasureLog;
+import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.PartDatasets;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.WriteEffect;
+import io.runink.support.home.FileKind;
+import io.runink.support.home.PartFile;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Collects what the states of datasets depend on: the Barn, the history, DAGs and local files. */
+public final class StateReader {
+    private final Services services;
+    private final Supplier<Triggers> triggers;
+    private final Supplier<QuarantineService> quarantine;
+    private final Supplier<ErasureLog> erasures;
+
+    private final Footprints footprints = new Footprints();
+    private final PartDatasets.Cache parts = new PartDatasets.Cache();
+
+    public StateReader(
+            Services services,
+            Supplier<Triggers> triggers,
+            Supplier<QuarantineService> quarantine,
+            Supplier<ErasureLog> erasures) {
+        this.services = services;
+        this.triggers = triggers;
+        this.quarantine = quarantine;
+        this.erasures = erasures;
+    }
+
+    /** Evaluates all herds with the platform's rights, because one herd can feed another. */
+    public StateSnapshot read() {
+        return read(Map.of());
+    }
+
+    /** Evaluates all herds as if further acceptances had been stored. */
+    public synchronized StateSnapshot read(Map<Acceptances, Instant> assumed) {
+        ServiceContext context =
+                new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
+        context.files().require(FileKind.DAGS);
+        // Listing waits until the agent has ended the runs that a crash left open.
+        var _ = context.runs().list();
+        BarnImage image = context.platformBarn().image();
+        List<RunGroup> runs = List.copyOf(new StoredRuns(context).summarize(RunGroup.ALL).values());
+        Jobs jobs =
+                new Jobs(expected(context, image, runs), runs, it -> footprints.of(context, it));
+        addParts(context, jobs.all());
+        List<QuarantineService.OpenRows> rejected =
+                runs.isEmpty() ? List.of() : quarantine.get().openRows(context.caller());
+        rejected.forEach(jobs::addRejected);
+        for (Job job : jobs.all()) {
+            if (job.footprint().hasBookmark()) {
+                Acceptances.all(job).forEach(it -> job.accepted.addAll(it.times(image)));
+                Optional.ofNullable(assumed.get(Acceptances.of(job))).ifPresent(job.accepted::add);
+            }
+        }
+        if (!jobs.all().isEmpty()) {
+            addActivity(context, image, jobs);
+        }
+        // In a cluster, a file may exist only on the node that wrote it.
+        if (context.platformBarn().alone()) {
+            jobs.all().stream().filter(it -> !it.retired).forEach(StateReader::findDeleted);
+        }
+        footprints.sweep();
+        JobGraph graph = new JobGraph(jobs.all());
+        jobs.all().stream()
+                .filter(it -> it.footprint().appends())
+                .forEach(it -> findEdited(it, graph));
+        return new StateSnapshot(image, graph, StateRules.of(graph, InputFiles::differ), rejected);
+    }
+
+    /** Returns whether a record can change a state, or end a wait. */
+    public static boolean affectedBy(BarnRecord record) {
+        return switch (record) {
+            case BarnRecord.RunEnded _,
+                    BarnRecord.RowsDiscarded _,
+                    BarnRecord.DeploymentPut _,
+                    BarnRecord.MomentsDecided _,
+                    BarnRecord.Compacted _ ->
+                    true;
+            case BarnRecord.WorkflowMoved it -> it.ended() != null;
+            case BarnRecord.TaskPut it -> it.task().awaitsApproval();
+            default -> false;
+        };
+    }
+
+    private List<Job> expected(ServiceContext context, BarnImage image, List<RunGroup> runs) {
+        Map<String, List<RunGroup>> byDeployment =
+                runs.stream()
+                        .collect(
+                                Collectors.groupingBy(it ->
+                                        Deployment.key(
+                                                it.definition().herd(),
+                                                it.definition().deployment())));
+        List<RunDefinition> unfinished =
+                image.runs().values().stream()
+                        .filter(it -> !it.status().ended())
+                        .flatMap(it -> RunDefinition.of(it).stream())
+                        .toList();
+        List<Job> jobs = new ArrayList<>();
+        image.automation()
+                .deployments()
+                .forEach((key, deployed) -> {
+                    Herd herd = image.herds().get(deployed.deployment().herd());
+                    if (herd != null) {
+                        jobs.addAll(
+                                new DeployedJobs(
+                                                context,
+                                                triggers.get(),
+                                                footprints,
+                                                image.automation(),
+                                                herd,
+                                                deployed)
+                                        .of(byDeployment.getOrDefault(key, List.of()), unfinished));
+                    }
+                });
+        return jobs;
+    }
+
+    private void addParts(ServiceContext context, List<Job> jobs) {
+        if (jobs.stream().allMatch(it -> it.declared.task() == null)) {
+            return;
+        }
+        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        // The parts of a running task are often in transit, and are not needed.
+        Collection<String> missing = context.replica().sync();
+        JobParts.addTo(
+                jobs,
+                run -> {
+                    String name = run + PartFile.ENDING;
+                    if (missing.stream().anyMatch(it -> it.endsWith(name))) {
+                        context.files().require(FileKind.LINEAGE, name);
+                    }
+                    return parts.in(lineage, run);
+                });
+        if (jobs.stream().anyMatch(it -> !it.reported.isEmpty())) {
+            context.files().require(FileKind.ERASURES);
+            StoredRuns runs = new StoredRuns(context);
+            JobErasures.addTo(
+                    jobs,
+                    erasures.get().all(),
+                    run -> runs.find(run).map(RunRecord::started).orElse(RunGroup.NEVER));
+        }
+    }
+
+    private void addActivity(ServiceContext context, BarnImage image, Jobs jobs) {
+        JobActivity activity =
+                new JobActivity(image, context.kernel().server(), triggers.get().partitions());
+        for (RunRecord run : image.runs().values()) {
+            if (!run.status().ended()) {
+                RunDefinition.of(run)
+                        .flatMap(it ->
+                                footprints
+                                        .of(context, it)
+                                        .flatMap(footprint -> jobs.owner(it, footprint)))
+                        .ifPresent(job -> {
+                            job.activity = activity.of(run);
+                            job.held = run.status() == RunStatus.HELD ? run : job.held;
+                        });
+            }
+        }
+        jobs.all().forEach(activity::addTo);
+    }
+
+    /** The files of past partitions and of removed projects are usually deleted on purpose. */
+    private static void findDeleted(Job job) {
+        job.retired =
+                job.deployed().isEmpty() && Files.notExists(Path.of(job.definition().workspace()));
+        Map<String, String> written =
+                job.built().filter(_ -> !job.past).map(EndedRun::outputs).orElse(Map.of());
+        for (Footprint.Output output : job.footprint().outputs()) {
+            String uri = written.getOrDefault(output.node(), "");
+            if (output.effect() == WriteEffect.REPLACE
+                    && uri.startsWith("file:")
+                    && Files.notExists(Path.of(URI.create(uri)))) {
+                job.deleted = output.uri();
+            }
+        }
+    }
+
+    private static void findEdited(Job job, JobGraph graph) {
+        Instant read = job.read();
+        job.inputEdited =
+                graph.foreignInputs(job).stream()
+                        .filter(Footprint.Input::newFiles)
+                        .flatMap(it -> InputFiles.of(it).stream())
+                        .map(InputFiles::changed)
+                        .filter(read::isBefore)
+                        .anyMatch(time ->
+                                graph.edges(job).stream()
+                                        .noneMatch(it -> it.writer().runningAt(time)));
+    }
+}

@@ -1,0 +1,67 @@
+package io.runink.refresh.state;
+
+import io.runink.api.access.Action;
+import io.runink.api.barn.BarnImage;
+import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.refresh.DatasetState;
+import io.runink.service.refresh.RefreshService;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.EndedRun;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The states of the jobs of all herds at one time. It is not filtered by access.
+ *
+ * @param states in the order of their dependencies
+ */
+public record StateSnapshot(
+        BarnImage image,
+        JobGraph graph,
+        Map<Job, JobState> states,
+        List<QuarantineService.OpenRows> rejected) {
+
+    public JobState state(Job job) {
+        return states.getOrDefault(job, JobState.CURRENT);
+    }
+
+    /** Returns the jobs that the caller may see in a herd, or in all herds if that is empty. */
+    public List<Job> visible(ServiceContext context, String herd) {
+        Map<String, Boolean> readable = new HashMap<>();
+        return states.keySet().stream()
+                .filter(it -> herd.isEmpty() || herd.equals(it.definition().herd()))
+                .filter(it ->
+                        readable.computeIfAbsent(
+                                it.definition().herd(), name -> context.may(Action.RUN_READ, name)))
+                .toList();
+    }
+
+    /** Describes each dataset of a job, unless it is a past partition that is current. */
+    public Stream<RefreshService.DatasetStatus> describe(Job job, boolean evenPast) {
+        JobState state = state(job);
+        RunDefinition it = job.definition();
+        Optional<EndedRun> built = job.built();
+        return job.past && !evenPast && state.state() == DatasetState.CURRENT
+                ? Stream.empty()
+                : job.footprint().outputs().stream()
+                        .map(output ->
+                                new RefreshService.DatasetStatus(
+                                        it.herd(),
+                                        output.uri(),
+                                        it.partition(),
+                                        it.scenario(),
+                                        output.node(),
+                                        it.deployment(),
+                                        state.state(),
+                                        state.reason(),
+                                        state.pending(),
+                                        state.acceptable(),
+                                        job.activity() == Job.Activity.RUNNING,
+                                        built.map(EndedRun::run).orElse(null),
+                                        built.map(EndedRun::until).orElse(null)));
+    }
+}

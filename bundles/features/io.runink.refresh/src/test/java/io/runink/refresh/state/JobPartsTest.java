@@ -1,0 +1,232 @@
+package io.runink.refresh.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.dag.Node;
+import io.runink.api.run.Bindings;
+import io.runink.refresh.state.JobState.Cause;
+import io.runink.service.provenance.Erasure;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.history.EndedRun;
+import io.runink.servicekit.history.IrregularReads;
+import io.runink.servicekit.history.PartDatasets;
+import io.runink.servicekit.history.RunGroup;
+import io.runink.servicekit.history.Timeline;
+import io.runink.servicekit.history.WriteEffect;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class JobPartsTest {
+    private static final String DATABASE = "postgres://localhost:5432/dw/";
+    private static final Node.Source NODE = new Node.Source("in", "dbt://dbt", "Row", true);
+    private static final Footprint TASK =
+            new Footprint(List.of(), List.of(), null, false, false, false, "", "", NODE);
+    private static final Footprint LOAD = copy("source", "t0");
+    private static final PartDatasets MODELS =
+            new PartDatasets(tables(0), tables(1), tables(1), List.of(), "", false);
+
+    private final List<RunGroup> runs = new ArrayList<>();
+    private final Map<RunDefinition, Footprint> footprints = new HashMap<>();
+    private final Map<String, PartDatasets> parts = new HashMap<>();
+    private final List<Erasure> erasures = new ArrayList<>();
+
+    private static List<String> tables(int first) {
+        return IntStream.range(first, first + 1000)
+                .mapToObj(it -> DATABASE + "public.t" + it)
+                .toList();
+    }
+
+    private static Footprint copy(String from, String to) {
+        return new Footprint(
+                List.of(
+                        new Footprint.Input(
+                                NODE,
+                                DATABASE + from,
+                                false,
+                                false,
+                                false,
+                                Footprint.Reference.NONE)),
+                List.of(
+                        new Footprint.Output(
+                                "out", DATABASE + to, false, WriteEffect.REPLACE, List.of())),
+                null,
+                false,
+                false,
+                false,
+                "",
+                "",
+                null);
+    }
+
+    private String run(String scenario, Footprint footprint, String error) {
+        String id = "r" + runs.size();
+        Instant at = Instant.ofEpochSecond(runs.size() + 1L);
+        EndedRun run = new EndedRun(id, at, at.plusMillis(1), error, Map.of(), Map.of(), 0);
+        RunDefinition definition =
+                new RunDefinition(
+                        "shop",
+                        scenario,
+                        "",
+                        id,
+                        "/",
+                        new Bindings("", new TreeMap<>(), new TreeMap<>(), new TreeMap<>()),
+                        false);
+        footprints.put(definition, footprint);
+        runs.add(
+                new RunGroup(
+                        definition,
+                        error.isEmpty() ? run : null,
+                        error.isEmpty() ? null : run,
+                        Map.of(),
+                        error.isEmpty() ? RunGroup.NEVER : run.until(),
+                        run.from(),
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
+                        Timeline.EMPTY,
+                        IrregularReads.NONE,
+                        false));
+        return id;
+    }
+
+    private Map<Job, JobState> states(Job... expected) {
+        List<Job> jobs =
+                new Jobs(List.of(expected), runs, it -> Optional.ofNullable(footprints.get(it)))
+                        .all();
+        JobParts.addTo(jobs, it -> Objects.requireNonNull(parts.get(it), "not a task"));
+        JobErasures.addTo(
+                jobs, erasures, it -> runs.get(Integer.parseInt(it.substring(1))).first());
+        return StateRules.of(new JobGraph(jobs), (_, _) -> false);
+    }
+
+    @BeforeEach
+    void build() {
+        run("load", LOAD, "");
+        parts.put(run("model", TASK, ""), MODELS);
+        run("export", copy("t500", "export"), "");
+    }
+
+    @Test
+    void aLoadOutdatesTheModelsAndTheseTheirReaders() {
+        assertThat(states().values()).extracting(JobState::cause).containsOnly(Cause.NONE);
+        run("load", LOAD, "");
+        assertThat(states().values())
+                .extracting(JobState::cause)
+                .containsExactly(Cause.NONE, Cause.INPUT, Cause.UPSTREAM);
+        parts.put(run("model", TASK, ""), MODELS);
+        assertThat(states().values())
+                .extracting(JobState::cause)
+                .containsExactly(Cause.NONE, Cause.NONE, Cause.INPUT);
+    }
+
+    @Test
+    void aFailureWithoutPartsKeepsTheModels() {
+        parts.put(run("model", TASK, "failed"), PartDatasets.NONE);
+        assertThat(states().values())
+                .extracting(JobState::cause)
+                .containsExactly(Cause.NONE, Cause.FAILURE, Cause.INPUT);
+    }
+
+    @Test
+    void aNewDagOutdatesTheModelsOfTheOldOneAndKeepsItsKey() {
+        Job job =
+                new Job(
+                        new RunDefinition(
+                                "shop",
+                                "model",
+                                "",
+                                "new",
+                                "/",
+                                runs.getFirst().definition().bindings(),
+                                false),
+                        TASK,
+                        null);
+        List<String> key = job.key();
+        assertThat(states(job).values())
+                .extracting(JobState::cause)
+                .containsExactly(Cause.NONE, Cause.DEFINITION, Cause.UPSTREAM);
+        assertThat(job.footprint().inputs()).hasSize(1);
+        assertThat(job.key()).isEqualTo(key);
+    }
+
+    @Test
+    void aRenamedScenarioRetiresTheOldOne() {
+        parts.put(run("renamed", TASK, ""), MODELS);
+        assertThat(states().keySet())
+                .extracting(it -> it.definition().scenario())
+                .containsExactly("load", "renamed", "export");
+    }
+
+    @Test
+    void aJobWithDamagedPartsIsNotCurrent(@TempDir Path lineage) throws IOException {
+        Files.writeString(
+                Files.createDirectories(lineage.resolve("parts")).resolve("r1.parts"), "{\n");
+        parts.put("r1", new PartDatasets.Cache().in(lineage, "r1"));
+        assertThat(states().values())
+                .extracting(JobState::reason)
+                .contains("the parts of run r1 cannot be read");
+    }
+
+    private void erase(String deleted, String left) {
+        Instant now = Instant.ofEpochSecond(runs.size()).plusMillis(500);
+        String database = "postgres://localhost:5432/dw.";
+        erasures.add(
+                new Erasure(
+                        "e1",
+                        "shop",
+                        "",
+                        "",
+                        now,
+                        List.of(),
+                        "",
+                        now,
+                        List.of(),
+                        List.of(),
+                        List.of(new Erasure.Deleted("table", database + deleted, 1)),
+                        List.of(Erasure.Left.unsearched(database + left, "")),
+                        now,
+                        List.of(),
+                        null,
+                        null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, public.t5, REPAIR", "t0, other, REPAIR", "other, other, NONE"})
+    void anErasureOutdatesTheModelsThatItConcerns(String deleted, String left, Cause expected) {
+        erase(deleted, left);
+        assertThat(states().values()).extracting(JobState::cause).startsWith(Cause.NONE, expected);
+        parts.put(run("model", TASK, ""), MODELS);
+        assertThat(states().values())
+                .extracting(JobState::cause)
+                .startsWith(Cause.NONE, Cause.NONE);
+    }
+
+    @Test
+    void aRetryThatReusesModelsDoesNotApplyAnErasure() {
+        String failed = run("model", TASK, "failed");
+        erase("other", "public.t5");
+        String retry = run("model", TASK, "");
+        parts.put(
+                retry,
+                new PartDatasets(
+                        tables(0), tables(1), tables(1), List.of(retry, failed), "", false));
+        assertThat(states().values())
+                .extracting(JobState::reason)
+                .anyMatch(it -> it.startsWith("it was built before erasure e1"));
+    }
+}

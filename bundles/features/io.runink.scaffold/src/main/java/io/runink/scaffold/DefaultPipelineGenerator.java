@@ -1,0 +1,244 @@
+package io.runink.scaffold;
+
+import io.runink.api.access.Action;
+import io.runink.api.contract.ContractReader;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.discover.ColumnProfile;
+import io.runink.api.discover.DeclaredColumn;
+import io.runink.api.discover.Discovery;
+import io.runink.api.discover.Discovery.Protection;
+import io.runink.api.error.Problem;
+import io.runink.api.herd.Herd;
+import io.runink.service.CallListener;
+import io.runink.service.Caller;
+import io.runink.service.herd.HerdService;
+import io.runink.service.preview.DatasetLocation;
+import io.runink.service.preview.DatasetProfile;
+import io.runink.service.preview.PipelineGenerator;
+import io.runink.service.workspace.DraftGenerator;
+import io.runink.service.workspace.DraftService.Draft;
+import io.runink.servicekit.Services;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.dataset.AdHocPipeline;
+import io.runink.servicekit.dataset.ExternalCatalog;
+import io.runink.servicekit.dataset.FormatDetector;
+import io.runink.servicekit.dataset.ResolvedDataset;
+import io.runink.servicekit.dataset.ScenarioTags;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.SampleFile;
+import io.runink.servicekit.file.TemporaryFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Infers contracts from declared schemas or from rows. */
+@Component(service = {PipelineGenerator.class, DraftGenerator.class})
+public final class DefaultPipelineGenerator implements PipelineGenerator, DraftGenerator {
+
+    /** The sample of a remote dataset: enough to characterize it, and read in seconds. */
+    private static final long PIPELINE_ROWS = 1_000_000;
+
+    /** Enough to infer types, and read within a second. */
+    private static final long CONTRACT_ROWS = 10_000;
+
+    /** A proposed contract, with the number of declared columns or of rows that it is based on. */
+    private record Inferred(
+            Discovery.Proposal proposal, int declaredColumns, long rows, long malformed) {}
+
+    private final Services services;
+    private final Supplier<Discovery> discovery;
+    private final ScaffoldServices scaffolding;
+    private final Supplier<HerdService> herds;
+    private final Supplier<ContractReader> contractReader;
+
+    @Activate
+    public DefaultPipelineGenerator(@Reference Services services) {
+        this.services = services;
+        this.discovery = services.lazy(Discovery.class);
+        this.scaffolding = new ScaffoldServices(services);
+        this.herds = services.lazy(HerdService.class);
+        this.contractReader = services.lazy(ContractReader.class);
+    }
+
+    @Override
+    public MissingHerd missingHerd(Caller caller) {
+        if (!new ServiceContext(services, caller).barn().image().herds().isEmpty()) {
+            return new MissingHerd(null);
+        }
+        // In a fresh clone, the herd has a file but is not registered yet.
+        List<String> files = ContractNotation.herdFiles(caller.workspace().root());
+        String defined =
+                files.size() == 1 ? files.getFirst().replaceAll("^herd/|\\.herd$", "") : "";
+        if (Herd.validName(defined)) {
+            return new MissingHerd(defined);
+        }
+        String name =
+                String.valueOf(caller.workspace().root().getFileName())
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9]+", "-")
+                        .replaceAll("^[^a-z]+|-+$", "");
+        return new MissingHerd(Herd.validName(name) ? name : "workspace");
+    }
+
+    @Override
+    public GeneratedContract contract(Caller caller, ContractGeneration generation) {
+        ServiceContext context = local(caller);
+        DatasetLocation location = generation.dataset();
+        ResolvedDataset address = ExternalCatalog.address(context, location);
+        Inferred inferred = infer(context, discovery, location, address, CONTRACT_ROWS, "", false);
+        PipelineFiles files =
+                new PipelineFiles(
+                        context, scaffolding, address, inferred.proposal(), generation.notation());
+        files.writeContract();
+        return new GeneratedContract(
+                files.result(),
+                List.of(files.contractTag(), files.sourceTag()),
+                address.toString(),
+                inferred.declaredColumns());
+    }
+
+    @Override
+    public GeneratedPipelines pipelines(Caller caller, Generation generation) {
+        ServiceContext context = local(caller);
+        List<GeneratedPipeline> pipelines = new ArrayList<>();
+        for (DatasetLocation location : generation.datasets()) {
+            ResolvedDataset address =
+                    ResolvedDataset.of(location.uri(), location.options(), context);
+            long usual =
+                    address instanceof ResolvedDataset.InFile
+                            ? AdHocPipeline.ALL_ROWS
+                            : PIPELINE_ROWS;
+            long rows = Objects.requireNonNullElse(generation.rows(), usual);
+            String secret = generation.mask() ? PseudonymSecret.NAME : "";
+            Inferred inferred = infer(context, discovery, location, address, rows, secret, true);
+            PipelineFiles files =
+                    new PipelineFiles(
+                            context,
+                            scaffolding,
+                            address,
+                            inferred.proposal(),
+                            generation.notation());
+            files.writeContract();
+            // An environment decides the herd, so that one DAG runs in all of them.
+            boolean environments =
+                    Files.isDirectory(caller.workspace().root().resolve("environments"));
+            files.writeScenario(environments ? "" : location.herd());
+            pipelines.add(
+                    new GeneratedPipeline(
+                            address.toString(),
+                            inferred.rows(),
+                            inferred.malformed(),
+                            files.result(),
+                            !address.files() && inferred.rows() == 0,
+                            files.scenario()));
+        }
+        return new GeneratedPipelines(pipelines);
+    }
+
+    @Override
+    public GeneratedDraft draft(Caller caller, DraftGeneration request) {
+        String herd = request.herd();
+        ServiceContext context = new ServiceContext(services, caller.inHerd(herd));
+        var _ = herds.get().show(caller, new HerdService.HerdName(herd));
+        context.require(Action.CONTRACT_WRITE, herd);
+        context.require(Action.RUN_START, herd);
+        Draft.requireName(request.name());
+        SampleFile sample = SampleFile.of(request.name(), request.extension());
+        var location =
+                new DatasetLocation(herd, sample.name(), DraftScenario.options(request.options()));
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
+            Path file = Files.copy(request.file().path(), scratch.path().resolve(sample.name()));
+            var address = new ResolvedDataset.InFile(new DatasetUri(sample.scheme(), file));
+            Inferred inferred =
+                    infer(context, discovery, location, address, AdHocPipeline.ALL_ROWS, "", false);
+            Discovery.Proposal proposal = inferred.proposal();
+            String contract = Draft.contractFile(request.name());
+            AtomicFile.write(scratch.path().resolve(contract), contract, proposal.java());
+            List<String> personal =
+                    PipelineFiles.read(context, contractReader, proposal, contract, scratch.path())
+                            .map(ScenarioTags::revealed)
+                            .orElse(List.of());
+            String scenario = DraftScenario.text(request, sample.scheme(), proposal, personal);
+            return new GeneratedDraft(
+                    new Draft(herd, request.name(), scenario, proposal.java()),
+                    inferred.rows(),
+                    inferred.malformed(),
+                    proposal.doubts());
+        } catch (IOException e) {
+            throw AtomicFile.unwritable("a temporary directory", e);
+        }
+    }
+
+    @Override
+    public GeneratedReplication replication(Caller caller, Replication replication) {
+        return new ReplicationFiles(local(caller), scaffolding, replication)
+                .write(local(caller.with(CallListener.NONE)));
+    }
+
+    private ServiceContext local(Caller caller) {
+        caller.workspace().requireLocal("a workspace");
+        return new ServiceContext(services, caller);
+    }
+
+    /**
+     * Uses the declared schema if there is one. Files and topics have none.
+     *
+     * @param sample whether to search the values of a declared schema for personal data
+     */
+    private static Inferred infer(
+            ServiceContext context,
+            Supplier<Discovery> discovery,
+            DatasetLocation location,
+            ResolvedDataset address,
+            long rows,
+            String secret,
+            boolean sample) {
+        AdHocPipeline pipeline = new AdHocPipeline(context, location.herd());
+
+        List<DeclaredColumn> columns =
+                address.files()
+                        ? List.of()
+                        : ExternalCatalog.columns(pipeline, address, location.options());
+        if (!columns.isEmpty()) {
+            List<String> unread = new ArrayList<>();
+            List<ColumnProfile> samples =
+                    new TableSamples(pipeline, location.options())
+                            .of(sample ? List.of(address) : List.of(), false, unread::add)
+                            .getOrDefault(address, List.of());
+            Discovery.Proposal proposal =
+                    discovery
+                            .get()
+                            .propose(
+                                    new Discovery.Schema(
+                                            address.name(), location.options(), columns),
+                                    new Protection(secret, samples));
+            return new Inferred(with(proposal, unread), columns.size(), 0, 0);
+        }
+        FormatDetector.Detected detected =
+                new FormatDetector(pipeline, address, rows, List.of()).detect(location.options());
+        DatasetProfile profile = detected.profile();
+        Discovery.Proposal inferred =
+                discovery
+                        .get()
+                        .propose(
+                                detected.describe(address, profile.rows() < rows),
+                                new Protection(secret, List.of()));
+        List<String> warnings = profile.warnings().stream().map(Problem::text).toList();
+        return new Inferred(with(inferred, warnings), 0, profile.rows(), profile.malformed());
+    }
+
+    private static Discovery.Proposal with(Discovery.Proposal it, List<String> more) {
+        List<String> doubts = new ArrayList<>(it.doubts());
+        doubts.addAll(more);
+        return new Discovery.Proposal(it.record(), it.java(), it.options(), it.personal(), doubts);
+    }
+}

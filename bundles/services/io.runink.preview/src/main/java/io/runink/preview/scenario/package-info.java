@@ -1,5 +1,0 @@
-/** The parts of generated scenarios. */
-@NullMarked
-package io.runink.preview.scenario;
-
-import org.jspecify.annotations.NullMarked;

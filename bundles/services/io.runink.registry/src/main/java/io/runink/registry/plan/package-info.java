@@ -1,5 +1,0 @@
-/** Compares a compiled project with the deployments, contracts and bookmarks of its herd. */
-@NullMarked
-package io.runink.registry.plan;
-
-import org.jspecify.annotations.NullMarked;

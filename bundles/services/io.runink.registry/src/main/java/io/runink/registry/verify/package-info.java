@@ -1,5 +1,0 @@
-/** Compares the rows that a pipeline would write with those in its targets. */
-@NullMarked
-package io.runink.registry.verify;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,296 @@
+package io.runink.servicekit.dataset;
+
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.DagArchive;
+import io.runink.api.dag.DagCompiler;
+import io.runink.api.discover.ColumnProfile;
+import io.runink.api.error.Location;
+import io.runink.api.error.Problem;
+import io.runink.api.error.RuninkException;
+import io.runink.api.plan.InternalPurpose;
+import io.runink.api.run.RunReport;
+import io.runink.api.run.RunRequest;
+import io.runink.json.Json;
+import io.runink.service.preview.DatasetProfile;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.InternalRuns;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.file.AtomicFile;
+import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.servicekit.file.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads datasets through generated pipelines. They run in isolated slices like any other, so no
+ * file is parsed outside a slice.
+ */
+public final class AdHocPipeline {
+
+    /** A row limit that no dataset reaches. */
+    public static final long ALL_ROWS = 1_000_000_000_000L;
+
+    public static final String CONTRACT =
+            """
+            import io.runink.api.*;
+            @Contract(id = "looked", version = "1.0.0") record Looked(String row) {}
+            """;
+
+    private static final String COLUMN = "row";
+
+    private static final String SCENARIO = "look.dsl";
+    private static final String CONTRACTS = "Look.java";
+    private static final List<String> GENERATED = List.of(SCENARIO, CONTRACTS);
+
+    final ServiceContext context;
+    public final String herd;
+    private final Set<String> embedded;
+
+    /**
+     * Creates pipelines for source options that a user specified.
+     *
+     * @param herd empty for the only one
+     */
+    public AdHocPipeline(ServiceContext context, String herd) {
+        this(context, herd, Set.of());
+    }
+
+    /**
+     * Creates pipelines for source options of which some come from a DAG.
+     *
+     * @param embedded the names of those options; the compiler has replaced their file names with
+     *     the content of the files
+     */
+    public AdHocPipeline(ServiceContext context, String herd, Set<String> embedded) {
+        this.context = context;
+        this.herd = herd.isEmpty() ? context.caller().herd() : herd;
+        this.embedded = Set.copyOf(embedded);
+    }
+
+    /**
+     * The result of a generated pipeline.
+     *
+     * @param rows the values of its only column
+     */
+    public record Result(Dag dag, List<String> rows, RunReport report) {}
+
+    /** Returns the first rows, keyed by the dataset's own column names. */
+    public List<Map<String, String>> rows(
+            ResolvedDataset address,
+            Map<String, List<String>> options,
+            long count,
+            List<String> hide) {
+        return look(address, arguments(options, "rows", count, hide)).rows().stream()
+                .map(AdHocPipeline::row)
+                .toList();
+    }
+
+    /** Returns the external system's metadata; see {@link io.runink.spi.connector.Catalogue}. */
+    public List<Map<String, String>> catalogue(
+            ResolvedDataset address, Map<String, List<String>> options) {
+        return look(address, arguments(options, "catalogue", Long.MAX_VALUE, List.of()))
+                .rows()
+                .stream()
+                .map(AdHocPipeline::row)
+                .toList();
+    }
+
+    /** Profiles the first rows, without values of the hidden columns. */
+    public DatasetProfile profile(
+            ResolvedDataset address,
+            Map<String, List<String>> options,
+            long count,
+            List<String> hide) {
+        return profile(address, look(address, arguments(options, "profile", count, hide)));
+    }
+
+    /** Parses the result of a source that emits column profiles. */
+    public static DatasetProfile profile(ResolvedDataset address, Result result) {
+        List<ColumnProfile> columns =
+                result.rows().stream()
+                        .map(it ->
+                                Json.read(it.getBytes(StandardCharsets.UTF_8), ColumnProfile.class))
+                        .toList();
+        long malformed = result.report().rows().quarantined();
+        long rows = columns.isEmpty() ? malformed : columns.getFirst().rows();
+        return new DatasetProfile(
+                columns, rows, malformed, address.toString(), result.report().warnings());
+    }
+
+    /** Returns the arguments of a source that emits each row, or each column profile, as JSON. */
+    public static Map<String, List<String>> arguments(
+            Map<String, List<String>> options, String look, long count, List<String> hide) {
+        Map<String, List<String>> arguments = new TreeMap<>(options);
+        arguments.put("contract", List.of("Looked"));
+        arguments.put("look", List.of(look));
+        if (count < Long.MAX_VALUE) {
+            arguments.put("take", List.of(Long.toString(count)));
+        }
+        if (!hide.isEmpty()) {
+            arguments.put("hide", hide);
+        }
+        return arguments;
+    }
+
+    public Result look(ResolvedDataset address, Map<String, List<String>> arguments) {
+        return run(List.of(new Input(address, arguments)), "", CONTRACT);
+    }
+
+    /** Returns the tag of a source, and writes its file options into the pipeline's workspace. */
+    public String source(Input input, Path workspace) {
+        String scheme = input.address().scheme();
+        Map<String, List<String>> arguments =
+                FileOptions.renamed(
+                        context.plugins(),
+                        scheme,
+                        input.arguments(),
+                        (option, value) -> {
+                            // All datasets of a command have the same options.
+                            String text =
+                                    embedded.contains(option)
+                                            ? value
+                                            : TextFile.read(
+                                                    FileOptions.resolve(context.workspace(), value),
+                                                    value);
+                            AtomicFile.write(workspace.resolve(option), option, text);
+                            return option;
+                        });
+        // A preview reads the table, whereas a change source would restrict its steps and sinks.
+        arguments.remove("changes");
+        return "  "
+                + ScenarioTags.dataset("source", input.address().inPipeline(), arguments)
+                + "\n";
+    }
+
+    /** Parses a JSON object whose values are strings or null. */
+    @SuppressWarnings("unchecked")
+    public static Map<String, String> row(String json) {
+        return Json.read(json.getBytes(StandardCharsets.UTF_8), LinkedHashMap.class);
+    }
+
+    /** A source, with the arguments of its tag. */
+    public record Input(ResolvedDataset address, Map<String, List<String>> arguments) {}
+
+    /**
+     * Runs a pipeline that emits one string column.
+     *
+     * @param steps the scenario's tags between its sources and its sink
+     * @param contracts the content of a contract file
+     * @throws RuninkException if it does not complete
+     */
+    public Result run(List<Input> inputs, String steps, String contracts) {
+        return run(inputs, steps, contracts, null);
+    }
+
+    private Result run(
+            List<Input> inputs, String steps, String contracts, @Nullable List<String> arguments) {
+        try {
+            return complete(inputs, steps, contracts, arguments);
+        } catch (RuninkException e) {
+            throw new RuninkException(
+                    e.problems().stream().map(AdHocPipeline::forCommandLine).toList());
+        }
+    }
+
+    /**
+     * Applies a generated step function to a dataset. The DAG is deleted afterward, because an
+     * argument may be the digest of a short personal value, which can be guessed.
+     *
+     * @param java the content of a contract file, which can read {@code Arguments.ALL}
+     * @param arguments everything that differs between two calls of the same function
+     */
+    public Result call(Input input, String step, String java, List<String> arguments) {
+        return run(
+                List.of(input),
+                "  @step(\"" + step + "\")\n",
+                java + FunctionArguments.SOURCE,
+                arguments);
+    }
+
+    /**
+     * Rewrites a problem for a user who never sees the generated scenario: removes locations in it,
+     * and turns {@code tls="off"} into a command-line option.
+     */
+    public static Problem forCommandLine(Problem problem) {
+        Location place = problem.place();
+        return new Problem(
+                problem.code(),
+                problem.type(),
+                problem.exit(),
+                place == null || GENERATED.contains(place.file()) ? null : place,
+                problem.message(),
+                problem.remedy()
+                        .replaceAll("\\buser=\"([^\"]*)\"", "--user $1")
+                        .replaceAll("\\b([a-z][a-z-]*)=\"([^\"]*)\"", "--option $1=$2"));
+    }
+
+    private Result complete(
+            List<Input> inputs, String steps, String contracts, @Nullable List<String> arguments) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(context.kernel())) {
+            Path out = scratch.path().resolve("rows.json");
+            // The name of the sink makes the DAG unique.
+            Map<String, List<String>> name =
+                    Map.of("name", List.of(String.valueOf(scratch.path().getFileName())));
+            Files.writeString(scratch.path().resolve(CONTRACTS), contracts);
+            StringBuilder tags = new StringBuilder();
+            inputs.forEach(it -> tags.append(source(it, scratch.path())));
+            Files.writeString(
+                    scratch.path().resolve(SCENARIO),
+                    "@contract(\""
+                            + CONTRACTS
+                            + "\")\nFeature: Look\n\nScenario: Look\n"
+                            + tags.append(steps)
+                            + "  "
+                            + ScenarioTags.dataset("sink", "json://rows.json", name)
+                            + "\n");
+            DagCompiler.Compiled compiled =
+                    context.compiler()
+                            .compile(
+                                    new DagCompiler.Request(
+                                                    SCENARIO, "", List.of(), herd, scratch.path())
+                                            .withoutAnalysis())
+                            .orThrow();
+            if (arguments != null) {
+                compiled =
+                        FunctionArguments.bind(
+                                context.compiler(), compiled, arguments, scratch.path());
+            }
+            DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
+            try {
+                RunReport report = run(archive, scratch.path());
+                return new Result(archive.dag(), read(out), report);
+            } finally {
+                if (arguments != null) {
+                    context.files().delete(archive.jar());
+                }
+            }
+        } catch (IOException e) {
+            throw AtomicFile.unwritable("a temporary directory", e);
+        }
+    }
+
+    private RunReport run(DagArchive archive, Path folder) {
+        InternalRuns runs = new InternalRuns(context, InternalPurpose.PREVIEW);
+        runs.register(herd, archive);
+        RunRequest request =
+                new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder);
+        return runs.complete(request.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, ""))));
+    }
+
+    private static List<String> read(Path out) throws IOException {
+        List<String> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(out)) {
+            rows.add(row(line).getOrDefault(COLUMN, "{}"));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,166 @@
+package io.runink.servicekit.dataset;
+
+import io.runink.api.contract.DataType;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.discover.DeclaredColumn;
+import io.runink.json.Json;
+import io.runink.service.ServiceError;
+import io.runink.service.preview.DatasetLocation;
+import io.runink.service.preview.DatasetPreview.ExternalDataset;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.spi.connector.Catalogue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The metadata of a URI in an external system: the datasets below it, or its columns. Both may be
+ * empty.
+ */
+public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColumn> columns) {
+
+    /** A scenario's limit on the elements of a list. */
+    private static final int DESCRIBED_MAX = 256;
+
+    /** Resolves a URI in an external system, and rejects files. */
+    public static ResolvedDataset address(ServiceContext context, DatasetLocation location) {
+        String uri = location.uri();
+        if (ResolvedDataset.of(uri, location.options(), context)
+                instanceof ResolvedDataset.InSystem address) {
+            return address;
+        }
+        throw ServiceError.WRONG_USAGE.exception(
+                "'" + uri + "' is a file, expected a database URI",
+                "run 'runi new " + uri + "' to inspect a file");
+    }
+
+    /** Reads the rows of a connector's catalog. */
+    public static ExternalCatalog of(List<Map<String, String>> rows) {
+        List<ExternalDataset> datasets = new ArrayList<>();
+        List<DeclaredColumn> columns = new ArrayList<>();
+        for (Map<String, String> row : rows) {
+            if (row.get(Catalogue.TYPE) != null) {
+                columns.add(column(row));
+            } else if (!text(row, Catalogue.KIND).equals(Catalogue.UNREADABLE)) {
+                datasets.add(dataset(row));
+            }
+        }
+        return new ExternalCatalog(datasets, columns);
+    }
+
+    /** Returns the declared columns of a dataset; none if it has no schema. */
+    public static List<DeclaredColumn> columns(
+            AdHocPipeline pipeline, ResolvedDataset address, Map<String, List<String>> options) {
+        ExternalCatalog found = of(pipeline.catalogue(address, options));
+        if (found.columns().isEmpty() && !found.isOnly(address)) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "'" + address + "' does not match a table or view",
+                    "list the tables and views with 'runi discover " + address + "'");
+        }
+        return found.columns();
+    }
+
+    /** Returns the columns of tables of a database, by table name. */
+    public static Map<String, List<DeclaredColumn>> describe(
+            AdHocPipeline pipeline,
+            ResolvedDataset database,
+            Map<String, List<String>> options,
+            List<String> tables) {
+        Map<String, List<DeclaredColumn>> described = new HashMap<>();
+        for (int from = 0; from < tables.size(); from += DESCRIBED_MAX) {
+            List<String> some = tables.subList(from, Math.min(from + DESCRIBED_MAX, tables.size()));
+            List<DeclaredColumn> columns = new ArrayList<>();
+            for (Map<String, String> row :
+                    pipeline.catalogue(database, describing(options, some))) {
+                if (row.get(Catalogue.TYPE) == null) {
+                    columns = new ArrayList<>();
+                    described.put(text(row, Catalogue.NAME), columns);
+                } else {
+                    columns.add(column(row));
+                }
+            }
+        }
+        return described;
+    }
+
+    /** Returns a sentence for each of some tables of which the server hides a part. */
+    public static List<String> hidden(List<Map<String, String>> rows, List<String> tables) {
+        return rows.stream()
+                .filter(it ->
+                        it.get(Catalogue.HIDDEN) != null && tables.contains(it.get(Catalogue.NAME)))
+                .map(it -> it.get(Catalogue.NAME) + ": " + it.get(Catalogue.HIDDEN))
+                .toList();
+    }
+
+    public static Map<String, List<String>> describing(
+            Map<String, List<String>> options, List<String> tables) {
+        Map<String, List<String>> all = new HashMap<>(options);
+        all.put(Catalogue.DESCRIBE, tables);
+        return all;
+    }
+
+    /** Returns whether the metadata only confirms that the dataset exists. */
+    private boolean isOnly(ResolvedDataset address) {
+        return address instanceof ResolvedDataset.InSystem(RemoteUri uri, _, _)
+                && datasets.size() == 1
+                && datasets.getFirst().name().equals(uri.name());
+    }
+
+    public static ExternalDataset dataset(Map<String, String> row) {
+        return new ExternalDataset(
+                text(row, Catalogue.NAME),
+                text(row, Catalogue.KIND),
+                number(row, Catalogue.ROWS, -1),
+                number(row, Catalogue.BYTES, -1),
+                names(row, Catalogue.KEY),
+                names(row, Catalogue.SINCE),
+                text(row, Catalogue.COMMENT));
+    }
+
+    private static DeclaredColumn column(Map<String, String> row) {
+        return new DeclaredColumn(
+                text(row, Catalogue.NAME),
+                type(text(row, Catalogue.TYPE)),
+                text(row, Catalogue.NATIVE_TYPE),
+                flag(row, Catalogue.LOCAL),
+                flag(row, Catalogue.REQUIRED),
+                (int) number(row, Catalogue.KEY_POSITION, 0),
+                flag(row, Catalogue.UNIQUE),
+                (int) number(row, Catalogue.LENGTH, 0),
+                values(text(row, Catalogue.VALUES)),
+                text(row, Catalogue.COMMENT));
+    }
+
+    private static DataType type(String text) {
+        return text.startsWith("list<")
+                ? DataType.list(type(text.substring("list<".length(), text.length() - 1)))
+                : DataType.parse(text);
+    }
+
+    private static String text(Map<String, String> row, String key) {
+        return Objects.requireNonNullElse(row.get(key), "");
+    }
+
+    private static boolean flag(Map<String, String> row, String key) {
+        return text(row, key).equals("true");
+    }
+
+    private static long number(Map<String, String> row, String key, long unknown) {
+        String digits = text(row, key);
+        return digits.isEmpty() ? unknown : Long.parseLong(digits);
+    }
+
+    private static List<String> names(Map<String, String> row, String key) {
+        String names = text(row, key);
+        return names.isEmpty() ? List.of() : List.of(names.split(","));
+    }
+
+    private static List<String> values(String json) {
+        return json.isEmpty()
+                ? List.of()
+                : List.of(Json.read(json.getBytes(StandardCharsets.UTF_8), String[].class));
+    }
+}

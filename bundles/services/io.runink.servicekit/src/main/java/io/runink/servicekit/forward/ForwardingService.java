@@ -1,0 +1,17 @@
+package io.runink.servicekit.forward;
+
+import io.runink.api.command.Callback;
+import java.util.List;
+import java.util.Optional;
+
+/** A service that passes some of its calls to the {@link Forwarder}, and receives them again. */
+@Callback
+public interface ForwardingService {
+
+    /** Returns the calls that this service executes for workers. */
+    List<ForwardedCall.Handler<?, ?>> handlers();
+
+    default Optional<ForwardedCall.Handler<?, ?>> handler(String name) {
+        return handlers().stream().filter(it -> it.call().name().equals(name)).findFirst();
+    }
+}
