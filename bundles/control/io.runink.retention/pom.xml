@@ -29,6 +29,7 @@
       <groupId>io.runink</groupId>
       <artifactId>io.runink.servicekit</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>

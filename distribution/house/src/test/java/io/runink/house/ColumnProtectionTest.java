@@ -47,16 +47,16 @@ final class ColumnProtectionTest {
             cli.contract.ContractScreen
             cli.explain.ExplainScreen
             compliance.pipeline.PersonalColumn
+            delivery.draft.DraftCompiler
             preview.ContractEnforcement
             preview.DefaultRowRemoval
-            preview.ReplicationTagOptions
-            preview.scenario.ScenarioTags
             quarantine.replay.Assignments
             registry.contract.ColumnCopies
             registry.contract.Reading
             registry.contract.RecordedLabels
             registry.contract.SinkMasks
-            registry.draft.DraftCompiler
+            scaffold.ReplicationTagOptions
+            servicekit.dataset.ScenarioTags
             """;
 
     @Test

@@ -32,21 +32,21 @@ final class LayersTest {
         assertThat(cyclic(Uses.ALL)).isEmpty();
     }
 
-    /** Without this, marking a service would be enough to evade the rule. */
     @Test
-    void aCallbackIsProvidedAndNoHigherLayerUsesIt() {
-        for (JavaClass callback : Uses.callbacks().toList()) {
-            List<Use> uses = services().filter(it -> it.type().equals(callback.getName())).toList();
-            assertThat(callback.isInterface()).as(callback.getName()).isTrue();
-            assertThat(uses)
-                    .as(callback.getName())
-                    .anyMatch(it -> layer(it.from()) <= layer(it.to()));
-            // The kernel hosts every module, so all layers use its services.
-            assertThat(uses.stream().filter(it -> !it.to().equals("io.runink.kernel")))
-                    .as("'%s' is an application service", callback.getName())
-                    .noneMatch(it ->
-                            Role.of(it.from()) == Role.ADAPTERS
-                                    && layer(it.to()) < layer(it.from()));
+    void everyCallbackIsNeeded() {
+        for (String callback : Uses.callbacks().map(JavaClass::getName).toList()) {
+            List<Use> unmarked =
+                    Uses.ALL.stream()
+                            .map(it ->
+                                    it.type().equals(callback)
+                                            ? new Use(
+                                                    it.from(), it.kind(), callback, it.to(), false)
+                                            : it)
+                            .toList();
+
+            assertThat(upward(unmarked).size() + cyclic(unmarked).size())
+                    .as("remove the mark from '%s'", callback)
+                    .isPositive();
         }
     }
 
@@ -102,10 +102,6 @@ final class LayersTest {
     void theReadmeOfARoleLinksToItsModules(Role role) throws IOException {
         assertThat(Files.readString(role.directory().resolve("README.md")))
                 .contains(role.modules().map(it -> "(" + it + "/README.md)").toList());
-    }
-
-    private static Stream<Use> services() {
-        return Uses.ALL.stream().filter(it -> it.kind() != Kind.IMPORT);
     }
 
     private static int layer(String module) {

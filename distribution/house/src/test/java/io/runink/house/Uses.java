@@ -34,7 +34,8 @@ final class Uses {
         }
     }
 
-    private static final String CALLBACK = "io.runink.api.command.Callback";
+    /** OSGi's mark for an interface that a module declares, and that others implement for it. */
+    private static final String CALLBACK = "org.osgi.annotation.versioning.ConsumerType";
 
     private static final Pattern SERVICE = Pattern.compile("\\(objectClass=([^)]+)\\)");
 

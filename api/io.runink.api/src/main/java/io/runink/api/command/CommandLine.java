@@ -1,7 +1,9 @@
 package io.runink.api.command;
 
+import org.osgi.annotation.versioning.ConsumerType;
+
 /** Executes commands inside a running kernel. Implemented by the CLI module. */
-@Callback
+@ConsumerType
 public interface CommandLine {
 
     /**

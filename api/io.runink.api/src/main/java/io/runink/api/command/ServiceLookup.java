@@ -3,9 +3,10 @@ package io.runink.api.command;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Finds the services of a kernel, which start in any order and only when they are first used. */
-@Callback
+@ConsumerType
 public interface ServiceLookup {
 
     /**

@@ -1,18 +1,18 @@
 package io.runink.api.dag;
 
-import io.runink.api.command.Callback;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Binds the query of an {@code sql} step to empty tables. Binding evaluates constant expressions in
  * native code, so the compiler receives the result instead of computing it.
  */
-@Callback
+@ConsumerType
 public interface QueryAnalyzer {
 
     /**

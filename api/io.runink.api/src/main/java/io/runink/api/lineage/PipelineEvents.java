@@ -1,11 +1,11 @@
 package io.runink.api.lineage;
 
-import io.runink.api.command.Callback;
 import io.runink.api.dag.Dag;
 import java.util.Map;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** A listener for recorded pipelines, so that catalogs can list them before they run. */
-@Callback
+@ConsumerType
 public interface PipelineEvents {
 
     /**

@@ -1,12 +1,12 @@
 package io.runink.api.lineage;
 
-import io.runink.api.command.Callback;
 import io.runink.api.dag.Dag;
 import io.runink.api.run.RunReport;
 import java.util.Map;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** A listener for the start and end of runs, which emits lineage events. */
-@Callback
+@ConsumerType
 public interface RunEvents {
 
     /**

@@ -1,10 +1,10 @@
 package io.runink.api.node;
 
-import io.runink.api.command.Callback;
 import java.io.IOException;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Handles requests from the nodes of the cluster, which include its workers. */
-@Callback
+@ConsumerType
 public interface NodeResponder {
 
     /** Returns the topic, a unique lowercase name. */

@@ -1,10 +1,10 @@
 package io.runink.api.node;
 
-import io.runink.api.command.Callback;
 import java.util.Map;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Applies the shared settings of a cluster to this home. */
-@Callback
+@ConsumerType
 public interface SettingsReplica {
 
     /**

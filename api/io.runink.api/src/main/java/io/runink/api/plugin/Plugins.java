@@ -1,13 +1,13 @@
 package io.runink.api.plugin;
 
-import io.runink.api.command.Callback;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** The kernel's service for installed plugins. Every result is a snapshot. */
-@Callback
+@ConsumerType
 public interface Plugins {
 
     /** Returns how to obtain the connector for a scheme, if it is an optional plugin. */

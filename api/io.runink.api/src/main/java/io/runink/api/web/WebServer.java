@@ -1,11 +1,11 @@
 package io.runink.api.web;
 
-import io.runink.api.command.Callback;
 import java.net.URI;
 import java.util.Optional;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** The API and the console of this node. */
-@Callback
+@ConsumerType
 public interface WebServer {
 
     /** Returns the server's URL with a trailing slash; empty while it is not listening. */

@@ -1,10 +1,10 @@
 package io.runink.api.workflow;
 
-import io.runink.api.command.Callback;
 import io.runink.api.run.RunRequest;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Checks the masks of a run whose datasets are known only when a workflow starts it. */
-@Callback
+@ConsumerType
 public interface WorkflowAdmission {
     /**
      * Checks a request whose DAG specifies its herd. It proposes no approval.

@@ -1,10 +1,10 @@
 package io.runink.service.cluster;
 
-import io.runink.api.command.Callback;
 import java.util.List;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Keeps erasures in effect when a backup from before them is restored. */
-@Callback
+@ConsumerType
 public interface RestoreListener {
 
     /** Makes runs fail until {@link #recover}, because a restore may be killed before that. */

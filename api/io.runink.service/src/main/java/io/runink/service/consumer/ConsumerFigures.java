@@ -1,13 +1,13 @@
 package io.runink.service.consumer;
 
-import io.runink.api.command.Callback;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Supplies a server's metrics with the figures of all herds. It does not check permissions. */
-@Callback
+@ConsumerType
 public interface ConsumerFigures {
 
     /**

@@ -1,14 +1,14 @@
 package io.runink.service.deploy;
 
 import io.runink.api.barn.BarnImage;
-import io.runink.api.command.Callback;
 import io.runink.api.deploy.Deployment;
 import io.runink.service.Caller;
 import io.runink.service.consumer.ConsumerService.ConsumerRelease;
 import java.util.List;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Reacts to changes of deployments, which have already been authorized and stored. */
-@Callback
+@ConsumerType
 public interface DeploymentListener {
 
     /** Warns the caller of the consequences of a pause. */

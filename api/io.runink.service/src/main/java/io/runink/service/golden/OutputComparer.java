@@ -1,13 +1,13 @@
 package io.runink.service.golden;
 
-import io.runink.api.command.Callback;
 import io.runink.api.dag.Dag;
 import io.runink.service.Caller;
 import java.nio.file.Path;
 import java.util.Map;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Compares the outputs of two runs of a DAG, row by row. */
-@Callback
+@ConsumerType
 public interface OutputComparer {
 
     /** Returns the URIs that make a DAG write JSON files into a temporary directory. */

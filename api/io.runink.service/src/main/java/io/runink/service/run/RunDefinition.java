@@ -1,9 +1,9 @@
 package io.runink.service.run;
 
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.support.run.RunAttributes;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public record RunDefinition(
     public static Optional<RunDefinition> of(RunRecord run) {
         RunOrigin origin = run.origin();
         if (origin == null
-                || InternalPurpose.of(origin.again()).isPresent()
+                || RunAttributes.of(origin).internal()
                 || RunPurpose.of(run) == RunPurpose.TRIAL) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.OneOf;
-import io.runink.support.run.RunSettings;
+import io.runink.support.run.RunAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -99,7 +99,7 @@ public record RunDetail(
                 Bindings.of(run).replacements(),
                 origin == null ? "" : origin.engine(),
                 run.lock(),
-                RunSettings.of(run).values(),
+                RunAttributes.of(run.origin()).settings().values(),
                 RunIds.trace(run.run()),
                 links,
                 run.publications(),

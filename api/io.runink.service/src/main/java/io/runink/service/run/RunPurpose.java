@@ -4,6 +4,7 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.support.run.RunAttributes;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,8 @@ public enum RunPurpose {
 
     /** An audit is listed among the runs. Earlier versions recorded no purpose. */
     private static boolean isTrial(RunOrigin origin) {
-        return InternalPurpose.of(origin.again())
+        return RunAttributes.of(origin)
+                .purpose()
                 .map(it -> it != InternalPurpose.AUDIT)
                 .orElseGet(() ->
                         InternalPurpose.scratch(origin.workspace())

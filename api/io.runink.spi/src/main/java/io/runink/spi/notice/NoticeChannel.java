@@ -1,16 +1,16 @@
 package io.runink.spi.notice;
 
-import io.runink.api.command.Callback;
 import io.runink.api.notice.ChannelDescriptor;
 import java.io.IOException;
 import java.util.Optional;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * A delivery channel for alerts, registered as an OSGi service by a bundle in {@code lib/bundles}.
  * Unlike pipeline plugins, it runs in the kernel, because it must also report runs that never
  * started.
  */
-@Callback
+@ConsumerType
 public interface NoticeChannel {
 
     /** Returns the channel's name and settings, against which receivers are validated. */

@@ -20,6 +20,7 @@ import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunRequest;
 import io.runink.api.workflow.Workflow;
 import io.runink.control.backfill.BackfillRuns;
+import io.runink.support.run.StoredSentences;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -196,10 +197,12 @@ record DeploymentRuns(
     }
 
     private static RunCause cause(Deployment deployment, Due.Start start, BarnImage image) {
-        RunCause cause = RunCause.triggered(start.cause());
+        RunCause.Kind kind = StoredSentences.Event.last(start.cause());
         Deployed deployed = image.automation().deployments().get(deployment.key());
-        return cause.trigger() == RunCause.Kind.HOOK && deployed != null
-                ? new RunCause(cause.trigger(), deployed.moments().news().caller())
-                : cause;
+        return new RunCause(
+                kind,
+                kind == RunCause.Kind.HOOK && deployed != null
+                        ? deployed.moments().news().caller()
+                        : "");
     }
 }

@@ -9,12 +9,11 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.RunCause;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
-import io.runink.support.run.RunSettings;
+import io.runink.support.run.RunAttributes;
 import io.runink.support.run.TrialOption;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -110,7 +109,7 @@ record PlannedRun(
                 new TreeMap<>(request.inputs()),
                 new TreeMap<>(request.outputs()),
                 request.isolation(),
-                cause.addedTo(request.again()),
+                RunAttributes.of(request).withCause(cause).entries(),
                 request.access(),
                 replay == null ? null : replay.brief(),
                 request.engine(),
@@ -131,14 +130,13 @@ record PlannedRun(
 
     /** Adds the details that the agent needs to a placement. */
     Assignment complete(Assignment placed) {
-        SortedMap<String, String> again = new TreeMap<>(RunSettings.NONE.addedTo(request.again()));
-        again.remove(RunOrigin.EXCLUSIVE);
+
         Path recordings = request.recordings();
         return (movable ? placed.movable() : placed)
                 .resolved(uris(placed.run()), request.workspace().toAbsolutePath().toString())
                 .recorded(recordings == null ? "" : recordings.toString())
                 .accessible(request.access())
-                .rereading(InternalPurpose.removedFrom(RunCause.removedFrom(again)))
+                .rereading(RunAttributes.of(request).forAssignment().entries())
                 .partitioned(request.partition())
                 .replaying(request.replay())
                 .binding(bound());

@@ -39,6 +39,7 @@ import io.runink.control.waiting.Retries;
 import io.runink.control.waiting.WaitReasonCache;
 import io.runink.spi.isolation.Launcher;
 import io.runink.support.run.Contact;
+import io.runink.support.run.RunAttributes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -225,7 +226,7 @@ final class RunCoordinator implements Runs {
     /** Returns whether the run's origin is needed, for its bindings or to find its bookmarks. */
     private static boolean needsOrigin(RunRequest request) {
         return RequestBinder.needsHerd(request)
-                || (!BookmarkMode.of(request.again()).equals(BookmarkMode.CONTINUE)
+                || (!RunAttributes.of(request).bookmarkMode().equals(BookmarkMode.CONTINUE)
                         && !(request.inputs().isEmpty() && request.outputs().isEmpty()));
     }
 

@@ -25,6 +25,7 @@ import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowRules;
 import io.runink.control.workflow.ReadyScenarios;
 import io.runink.support.run.Contact;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -118,7 +119,7 @@ record WorkflowPlanner(
                         new TreeMap<>(),
                         new TreeMap<>(),
                         first.isolation(),
-                        cause.addedTo(first.again()),
+                        RunAttributes.of(first).withCause(cause).entries(),
                         first.access(),
                         null,
                         first.engine());
@@ -251,7 +252,7 @@ record WorkflowPlanner(
                         Path.of(origin.workspace()))
                 .isolation(origin.isolation())
                 .access(origin.access())
-                .again(RunCause.removedFrom(origin.again()))
+                .again(RunAttributes.of(origin).withoutCause().entries())
                 .partition(origin.partition())
                 .deployment(origin.deployment())
                 .retried(workflow.part(part).run())

@@ -9,14 +9,15 @@ import io.runink.retention.Owners.Owner;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.retention.catalog.Repetitions;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
-import io.runink.servicekit.context.PastRuns;
-import io.runink.servicekit.history.EndedRun;
-import io.runink.servicekit.history.RunGroup;
 import io.runink.support.run.KeyTracking;
+import io.runink.support.run.RunAttributes;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -153,10 +154,10 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
         RunOrigin origin = run.origin();
         // Without a span, a run that has no outputs counts as an audit.
         return run.report() != null
-                && (run.span() != null || !PastRuns.outputs(run).isEmpty())
+                && (run.span() != null || !WrittenDatasets.of(run).isEmpty())
                 && origin != null
                 && RunPurpose.parent(run) == null
-                && !RunGroup.goesBack(origin)
+                && !RunAttributes.of(origin).goesBack()
                 && !(RunKind.of(run).rejectedRows() && BucketQueues.directory(run).isPresent())
                 && Stream.of(".jsonl", KeyTracking.EXTENSION)
                         .allMatch(it -> Files.notExists(quarantine.resolve(run.run() + it)));
@@ -167,7 +168,7 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
         return List.of(
                 RunKind.of(run),
                 RunDefinition.of(run),
-                Objects.requireNonNull(run.origin()).again(),
+                RunAttributes.of(run.origin()),
                 run.publications().isEmpty(),
                 report.outputs().stream()
                         .map(it -> List.of(it.name(), it.rows() > 0, RunGroup.changesRows(it)))

@@ -1,7 +1,7 @@
 package io.runink.retention;
 
 import io.runink.api.error.RuninkException;
-import io.runink.servicekit.history.RunGroup;
+import io.runink.service.history.RunGroup;
 import io.runink.support.home.PartFile;
 import java.io.UncheckedIOException;
 import java.util.Collection;

@@ -9,11 +9,11 @@ import io.runink.json.Json;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
-import io.runink.servicekit.context.PastRuns;
 import io.runink.support.Sha256;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,7 +56,7 @@ record Owners(IndexedCatalog catalog) {
                     Owner.of(RunKind.of(run)),
                     Stream.concat(
                                     Stream.of(work),
-                                    PastRuns.outputs(run).stream().map(DatasetName::uri))
+                                    WrittenDatasets.of(run).stream().map(DatasetName::uri))
                             .map(it -> Sha256.hex(Json.bytes(it)))
                             .toList());
         }

@@ -9,7 +9,7 @@ import io.runink.api.node.HomeReplica;
 import io.runink.retention.RetentionLimits.Stored;
 import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
-import io.runink.servicekit.history.RunGroup;
+import io.runink.service.history.RunGroup;
 import io.runink.support.home.HomeStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,11 +3,11 @@ package io.runink.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.run.Bindings;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.IrregularReads;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.Timeline;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.EndedRun;
-import io.runink.servicekit.history.IrregularReads;
-import io.runink.servicekit.history.RunGroup;
-import io.runink.servicekit.history.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -20,6 +20,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.run.Runs;
 import io.runink.api.synth.Golden;
 import io.runink.json.Json;
+import io.runink.support.run.RunAttributes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -127,7 +128,11 @@ final class Audit {
                                     .inputs(Map.of(source.name(), dataset.toString()))
                                     .isolation(request.isolation())
                                     .parameters(request.parameters())
-                                    .again(InternalPurpose.AUDIT.addedTo(cause.addedTo(Map.of())))
+                                    .again(
+                                            RunAttributes.NONE
+                                                    .withCause(cause)
+                                                    .withPurpose(InternalPurpose.AUDIT)
+                                                    .entries())
                                     .dryRun(true)
                                     .rejections(rejections)
                                     .build()

@@ -25,10 +25,10 @@ import io.runink.service.ServiceError;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
+import io.runink.service.refresh.DatasetStates;
 import io.runink.service.refresh.RefreshError;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.registry.DagRegistry;
-import io.runink.service.workflow.OutdatedScenarios;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
 
 /** Reports the states of datasets and refreshes them. The Barn authorizes each run. */
 @Component(
-        service = {RefreshService.class, OutdatedScenarios.class},
+        service = {RefreshService.class, DatasetStates.class},
         immediate = true)
-public final class DefaultRefreshService implements RefreshService, OutdatedScenarios {
+public final class DefaultRefreshService implements RefreshService, DatasetStates {
     private static final Logger LOG = LoggerFactory.getLogger(DefaultRefreshService.class);
 
     private final Services services;

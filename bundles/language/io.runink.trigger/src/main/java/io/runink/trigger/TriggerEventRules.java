@@ -4,6 +4,7 @@ import io.runink.api.deploy.Listing;
 import io.runink.api.deploy.News;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.Trigger.Arrival;
+import io.runink.support.run.StoredSentences.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The new trigger events of a deployment.
  *
  * @param taken the event state after consuming them, so that they do not trigger again
- * @param cause a description of the events; empty if there are none. {@link
- *     io.runink.api.deploy.RunCause#triggered} depends on its last word
+ * @param cause a description of the events; empty if there are none
  * @param next the time of the next evaluation if no event occurs; null if none is needed
  * @param whole whether no awaited file is still being written
  */
@@ -34,7 +34,7 @@ record TriggerEventRules(News taken, String cause, @Nullable Instant next, boole
         if (!trigger.datasets().isEmpty()
                 && news.published().keySet().containsAll(trigger.datasets())) {
             taken = taken.read();
-            causes.add(String.join(" and ", trigger.datasets()) + " changed");
+            causes.add(Event.DATASET.of(String.join(" and ", trigger.datasets())));
         }
         Instant next = null;
         for (Arrival arrival : trigger.arrivals()) {
@@ -52,14 +52,15 @@ record TriggerEventRules(News taken, String cause, @Nullable Instant next, boole
                 next = next == null || complete.isBefore(next) ? complete : next;
             } else {
                 taken = taken.read(arrival.uri(), listing.text());
-                causes.add(arrival.uri() + " arrived");
+                causes.add(Event.FILE.of(arrival.uri()));
             }
         }
         List<String> keys =
                 news.calls().stream().filter(it -> !it.taken()).map(News.Call::key).toList();
         if (!keys.isEmpty()) {
             taken = taken.answered();
-            causes.add("'" + trigger.hook() + "' was called with '" + keys.getLast() + "'");
+            causes.add(
+                    Event.HOOK.of("'" + trigger.hook() + "' was called with '" + keys.getLast()));
         }
         boolean whole = next == null;
         Duration stale = trigger.stale();
@@ -69,7 +70,7 @@ record TriggerEventRules(News taken, String cause, @Nullable Instant next, boole
                 next = next == null || due.isBefore(next) ? due : next;
             } else {
                 taken = taken.freshness(news.freshness().tried(now));
-                causes.add("its data is becoming stale");
+                causes.add(Event.STALE.of("its data"));
             }
         }
         return new TriggerEventRules(taken, String.join(", ", causes), next, whole);

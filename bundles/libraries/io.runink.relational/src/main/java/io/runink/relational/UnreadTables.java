@@ -2,6 +2,7 @@ package io.runink.relational;
 
 import io.runink.api.table.TablePattern;
 import io.runink.spi.connector.SourceContext;
+import io.runink.support.run.StoredSentences;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,11 +33,9 @@ public record UnreadTables(SourceContext context, TableUri source) {
                         .map(Map.Entry::getKey)
                         .toList();
         if (!unread.isEmpty()) {
-            int more = unread.size() - SHOWN_MAX;
             String problem =
-                    "these tables match 'expected-tables', but are not copied: "
-                            + String.join(", ", unread.stream().limit(SHOWN_MAX).toList())
-                            + (more > 0 ? " and " + more + " more" : "");
+                    StoredSentences.notCopied(
+                            unread.stream().limit(SHOWN_MAX).toList(), unread.size() - SHOWN_MAX);
             String remedy = "add a source and a sink for each, or list them in 'ignored-tables'";
             context.columns().warn(source.code(SqlError.TABLES_UNREAD).problem(problem, remedy));
         }

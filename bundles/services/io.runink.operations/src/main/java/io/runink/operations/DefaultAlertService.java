@@ -20,6 +20,7 @@ import io.runink.service.ServiceError;
 import io.runink.service.alert.Alert;
 import io.runink.service.alert.AlertService;
 import io.runink.service.refresh.DatasetState;
+import io.runink.service.refresh.DatasetStates;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.run.RunSummary;
 import io.runink.servicekit.Services;
@@ -49,7 +50,7 @@ public final class DefaultAlertService implements AlertService, ForwardingServic
             new ForwardedCall<>("test-receiver", ReceiverName.class, TestDelivery.class);
 
     private final Services services;
-    private final Supplier<RefreshService> refresh;
+    private final Supplier<DatasetStates> states;
     private final Supplier<Forwarder> forwarder;
     private final Supplier<Notifier> notifier;
     private final Scheduling scheduling;
@@ -57,7 +58,7 @@ public final class DefaultAlertService implements AlertService, ForwardingServic
     @Activate
     public DefaultAlertService(@Reference Services services) {
         this.services = services;
-        this.refresh = services.lazy(RefreshService.class);
+        this.states = services.lazy(DatasetStates.class);
         this.forwarder = services.lazy(Forwarder.class);
         this.notifier = services.lazy(Notifier.class);
         this.scheduling = new Scheduling(services);
@@ -90,7 +91,7 @@ public final class DefaultAlertService implements AlertService, ForwardingServic
 
     private @Nullable List<RefreshService.DatasetStatus> notCurrent(Caller caller) {
         try {
-            return refresh
+            return states
                     .get()
                     .states(
                             caller,

@@ -34,6 +34,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.DeploymentRequests;
 import io.runink.servicekit.deploy.WorkflowCatalog;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -198,13 +199,13 @@ public final class DefaultDeploymentService implements DeploymentService {
         deployed.stream()
                 .flatMap(it -> it.archive().dag().parameters().stream())
                 .forEach(it -> unknown.remove(it.name()));
-        Map<String, String> marks = DeploymentRequests.marks(context, found, deployed, given);
+        RunAttributes attributes = DeploymentRequests.attributes(context, found, deployed, given);
         return deployed.stream()
                 .map(it -> {
                     Map<String, String> values = new TreeMap<>(it.parameters());
                     values.putAll(Parameters.declared(it.archive().dag().parameters(), given));
                     values.putAll(unknown);
-                    return it.toBuilder().parameters(values).again(new TreeMap<>(marks)).build();
+                    return attributes.applyTo(it.toBuilder().parameters(values).build());
                 })
                 .toList();
     }

@@ -11,8 +11,8 @@ import io.runink.api.workflow.Workflows;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.PageRequest;
+import io.runink.service.refresh.DatasetStates;
 import io.runink.service.registry.DagRegistry;
-import io.runink.service.workflow.OutdatedScenarios;
 import io.runink.service.workflow.WorkflowDetail;
 import io.runink.service.workflow.WorkflowService;
 import io.runink.servicekit.Services;
@@ -32,14 +32,14 @@ import org.osgi.service.component.annotations.Reference;
 public final class DefaultWorkflowService implements WorkflowService, WorkflowAdmission {
     private final Services services;
     private final Supplier<Workflows> workflows;
-    private final Supplier<OutdatedScenarios> outdated;
+    private final Supplier<DatasetStates> states;
     private final Supplier<DagRegistry> registry;
 
     @Activate
     public DefaultWorkflowService(@Reference Services services) {
         this.services = services;
         this.workflows = services.lazy(Workflows.class);
-        this.outdated = services.lazy(OutdatedScenarios.class);
+        this.states = services.lazy(DatasetStates.class);
         this.registry = services.lazy(DagRegistry.class);
     }
 
@@ -97,7 +97,7 @@ public final class DefaultWorkflowService implements WorkflowService, WorkflowAd
     private WorkflowId reopen(Caller caller, WorkflowRetry retry) {
         Workflow workflow = recovered(caller, retry.id());
         List<String> from = new ArrayList<>(retry.from());
-        from.addAll(outdated.get().changedScenarios(caller, workflow));
+        from.addAll(states.get().changedScenarios(caller, workflow));
         catalog(caller).retry(workflow, from);
         return new WorkflowId(workflow.id());
     }

@@ -13,6 +13,7 @@ import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunReport;
 import io.runink.barn.state.format.EleventhFormat;
+import io.runink.support.run.RunAttributes;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -390,10 +391,10 @@ public final class FormatVersion {
     }
 
     private static boolean hasBookmarkMode(QueuedRun queued) {
-        return !BookmarkMode.of(queued.assignment().again()).equals(BookmarkMode.CONTINUE);
+        return !RunAttributes.of(queued.assignment()).bookmarkMode().equals(BookmarkMode.CONTINUE);
     }
 
     private static boolean rereads(Assignment assignment) {
-        return !assignment.again().isEmpty();
+        return !RunAttributes.of(assignment).equals(RunAttributes.NONE);
     }
 }

@@ -23,6 +23,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
 import io.runink.control.error.ControlError;
 import io.runink.control.partition.PartitionFiller;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -218,7 +219,7 @@ public final class RequestBinder {
 
     /** Rejects a user's run that lineage and compliance reports would take for an internal one. */
     public static void checkDirectories(RunRequest request, List<String> written) {
-        if (InternalPurpose.of(request.again()).isPresent()) {
+        if (RunAttributes.of(request).internal()) {
             return;
         }
         Stream.concat(written.stream(), Stream.of(request.workspace().toString()))

@@ -9,6 +9,7 @@ import io.runink.api.deploy.RunCause;
 import io.runink.api.deploy.Settings;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plan.Assignment;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunIds;
@@ -18,14 +19,13 @@ import io.runink.api.run.RunStatus;
 import io.runink.control.error.ControlError;
 import io.runink.support.run.ContinuousCheck;
 import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.RunAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ public final class ContinuousPlans {
         }
     }
 
-    /** Adds the entries by which {@link ContinuousRuns} recognizes a run. */
+    /** Adds the attributes by which {@link ContinuousRuns} recognizes a run. */
     public static EnqueueRun mark(EnqueueRun run, Deployment deployment, BarnImage image) {
         OpenRun open = run.opened();
         QueuedRun queued = run.queued();
@@ -69,12 +69,12 @@ public final class ContinuousPlans {
         boolean fast =
                 deployment.trigger().continuous().orElseThrow().compareTo(ContinuousRuns.SLOW) < 0;
         String lineage = fast ? shared(open, deployment, image) : "";
-        SortedMap<String, String> entries =
-                new RunCause(RunCause.Kind.CONTINUOUS, "").addedTo(origin.again());
-        entries.put(RunCause.LINEAGE, lineage);
-        entries.put(RunCause.REVISION, Turns.revision(deployment));
-        SortedMap<String, String> assigned = new TreeMap<>(queued.assignment().again());
-        assigned.put(RunCause.LINEAGE, lineage);
+        RunAttributes attributes =
+                RunAttributes.of(origin)
+                        .withCause(new RunCause(RunCause.Kind.CONTINUOUS, ""))
+                        .withSharedLineage(lineage)
+                        .withRevision(Turns.revision(deployment));
+        Assignment assigned = queued.assignment();
         return new EnqueueRun(
                 new OpenRun(
                         open.run(),
@@ -83,8 +83,9 @@ public final class ContinuousPlans {
                         open.dagDigest(),
                         open.lock(),
                         open.started(),
-                        origin.withAgain(entries)),
-                queued.placedAs(queued.assignment().rereading(assigned)));
+                        attributes.applyTo(origin)),
+                queued.placedAs(
+                        RunAttributes.of(assigned).withSharedLineage(lineage).applyTo(assigned)));
     }
 
     /** Returns the run whose lineage a new one would repeat; empty if it needs its own. */
@@ -104,6 +105,6 @@ public final class ContinuousPlans {
 
     private static Optional<RunOrigin> options(@Nullable RunOrigin origin) {
         return Optional.ofNullable(origin)
-                .map(it -> it.withAgain(RunCause.removedFrom(it.again())));
+                .map(it -> RunAttributes.of(it).withoutCause().applyTo(it));
     }
 }

@@ -4,8 +4,6 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.RunCause;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
@@ -13,6 +11,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.json.Json;
 import io.runink.support.Sha256;
 import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.RunAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +59,7 @@ public final class Turns {
                                                 .keySet()
                                                 .equals(deployment.outputs().keySet()))
                         : origin.deployment().equals(deployment.name());
-        return same && InternalPurpose.of(origin.again()).isEmpty();
+        return same && !RunAttributes.of(origin).internal();
     }
 
     /** Returns what a queued run must wait for. */
@@ -119,7 +118,7 @@ public final class Turns {
         return origin != null
                 && deployment.trigger().continuous().isPresent()
                 && run.dagDigest().equals(deployment.dagDigest())
-                && origin.again().getOrDefault(RunCause.REVISION, "").equals(revision(deployment));
+                && RunAttributes.of(origin).revision().equals(revision(deployment));
     }
 
     /** Identifies the options of a deployment, which a run has only in their resolved form. */

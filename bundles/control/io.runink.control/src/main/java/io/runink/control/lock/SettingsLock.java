@@ -4,12 +4,12 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Facts;
 import io.runink.api.barn.SharedSettings;
 import io.runink.api.node.HomeSettings;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConfigKey;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunRequest;
 import io.runink.control.error.ControlError;
+import io.runink.support.run.RunAttributes;
 import io.runink.support.run.RunSettings;
 import java.util.List;
 import java.util.Map;
@@ -35,25 +35,25 @@ public record SettingsLock(
             List<Plugin> builds,
             Plugins plugins,
             BarnImage image) {
+        RunAttributes given = RunAttributes.of(request);
         SharedSettings shared = SharedSettings.of(image);
         boolean sharing =
                 Facts.enabled(image) && shared.under(SharedSettings.IMPORTED).containsValue("true");
         // During an upgrade, only the node that executes a run knows its values.
         if (!sharing && image.nodes().size() > 1) {
-            return request.rereading(RunSettings.NONE.addedTo(request.again()));
+            return given.withSettings(RunSettings.NONE).applyTo(request);
         }
         SettingsLock lock =
                 sharing
                         ? new SettingsLock(
                                 shared::ofPlugin, it -> shared.overrides(HomeSettings.CONFIG + it))
                         : new SettingsLock(plugins::stored, _ -> Map.of());
-        return request.rereading(lock.of(herd, builds, request.again()).addedTo(request.again()));
+        return given.withSettings(lock.of(herd, builds, given)).applyTo(request);
     }
 
-    RunSettings of(String herd, List<Plugin> builds, Map<String, String> again) {
+    RunSettings of(String herd, List<Plugin> builds, RunAttributes given) {
         // A user who may start runs must not choose the limits of their checks.
-        RunSettings requested =
-                InternalPurpose.of(again).isPresent() ? RunSettings.of(again) : RunSettings.NONE;
+        RunSettings requested = given.internal() ? given.settings() : RunSettings.NONE;
         SortedMap<String, String> values = new TreeMap<>(requested.values());
         for (Plugin build : builds.stream().filter(it -> !it.settings().isEmpty()).toList()) {
             Map<String, String> own = stored.apply(build.name());

@@ -1,5 +1,7 @@
 package io.runink.control.lock;
 
+import java.util.TreeMap;
+import io.runink.support.run.RunAttributes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +9,6 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConfigKey;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugin;
-import io.runink.support.run.RunSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,10 @@ final class SettingsLockTest {
             new SettingsLock(_ -> stored, _ -> Map.of("n2", "3", "n3", ""));
 
     private String values(String herd, String node, Map<String, String> again) {
-        return RunSettings.of(lock.of(herd, List.of(BUILD), again).addedTo(again))
+        return RunAttributes.NONE
+                .withSettings(
+                        lock.of(herd, List.of(BUILD), new RunAttributes(new TreeMap<>(again))))
+                .settings()
                 .on(node, "acme")
                 .toString();
     }

@@ -11,7 +11,6 @@ import io.runink.api.dag.RemoteUri;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.plan.Assignment;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
@@ -19,6 +18,7 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
 import io.runink.support.Sha256;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -65,7 +65,7 @@ final class RunDatasets {
         this.parameters = ParameterBinding.used(compiled, bindings.parameters());
         this.plugins = plugins;
         RunOrigin origin = run.origin();
-        this.internal = origin != null && InternalPurpose.of(origin.again()).isPresent();
+        this.internal = RunAttributes.of(origin).internal();
         boolean dryRun =
                 compiled.nodes(Node.Sink.class)
                         .allMatch(it -> Destination.actual(it, assignment).discards());

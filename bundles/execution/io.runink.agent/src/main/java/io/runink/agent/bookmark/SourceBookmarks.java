@@ -14,6 +14,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.table.Tables;
 import io.runink.spi.change.LogBookmark;
 import io.runink.support.run.ChangeConsumers;
+import io.runink.support.run.RunAttributes;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -72,7 +73,7 @@ public final class SourceBookmarks {
             return new SourceBookmarks(Map.of(), false, entries);
         }
         RunDatasets datasets = new RunDatasets(image, run, assignment, compiled, plugins);
-        BookmarkMode mode = BookmarkMode.of(assignment.again());
+        BookmarkMode mode = RunAttributes.of(assignment).bookmarkMode();
         Map<String, ResumePoint> sources = new TreeMap<>();
         datasets.sources()
                 .forEach(it ->

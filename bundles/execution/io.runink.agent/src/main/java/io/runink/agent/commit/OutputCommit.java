@@ -42,6 +42,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutputCommit {
 
+    private enum State {
+        /** Nothing is decided, so the staged files may be discarded. */
+        OPEN,
+        /** The run waits for a user to publish or discard it. */
+        HELD,
+        /** The Barn has accepted the outputs, and another attempt now owns them. */
+        MOVED,
+        /** The Barn has recorded the commit, or may have, and no output is visible yet. */
+        COMMITTED,
+        /** The files are in place, and the sinks in external systems have yet to commit. */
+        RENAMED,
+        /** All outputs are visible. */
+        PUBLISHED
+    }
+
     private final Assignment assignment;
     private final DagArchive archive;
     private @Nullable List<RunRecord.Publication> staged;
@@ -49,12 +64,11 @@ public final class OutputCommit {
     private final OutputLocks locks;
     private final DeadLetterArchive queues;
     private final DetachedQueue queue;
+
+    /** Whether the home has a copy of the rejected rows that must be published with the outputs. */
     private boolean queueCopied;
-    private volatile boolean committed;
-    private boolean published;
-    private boolean committedRemotely;
-    private boolean held;
-    private boolean moved;
+
+    private volatile State state = State.OPEN;
 
     public OutputCommit(
             Assignment assignment,
@@ -73,12 +87,12 @@ public final class OutputCommit {
 
     /** Returns whether the run is committed: its files become visible now or after a restart. */
     public boolean committed() {
-        return committed;
+        return outstanding() || state == State.PUBLISHED;
     }
 
     /** Returns whether the run is committed or held, so its staged files must be retained. */
     public boolean decided() {
-        return committed || held || moved;
+        return state != State.OPEN;
     }
 
     /** Returns whether the run has any visible output; a dry run discards its outputs. */
@@ -208,7 +222,7 @@ public final class OutputCommit {
         locks.lock(assignment.run(), targets()).ifPresent(this::refuseOutstanding);
         queueCopied = queues.prepare(assignment.run(), known, publications);
         // Assume success: if the response is lost, the commit may still have been applied.
-        committed = true;
+        state = State.COMMITTED;
         RetryingBarn patient = new RetryingBarn(barn);
         BarnCommand commit =
                 new BarnCommand.CommitRun(
@@ -221,14 +235,11 @@ public final class OutputCommit {
             new PublishGate(barn).commit(commit);
         } catch (RuninkException e) {
             BarnImage image = patient.ask(barn::image);
-            committed =
-                    status(image) == RunStatus.COMMITTING && RetryDecider.holds(image, assignment);
-            moved = accepted(image, publications) && !RetryDecider.holds(image, assignment);
-            if (!committed) {
-                queues.discard(assignment.run());
-            }
+            boolean holds = RetryDecider.holds(image, assignment);
             // A lost response may have caused the commit to be submitted twice.
-            if (!committed) {
+            if (!holds || status(image) != RunStatus.COMMITTING) {
+                state = !holds && accepted(image, publications) ? State.MOVED : State.OPEN;
+                queues.discard(assignment.run());
                 throw e;
             }
         }
@@ -242,8 +253,10 @@ public final class OutputCommit {
         try {
             StagedFiles.publish(
                     queue.visible(publications).stream().filter(it -> !it.remote()).toList());
-            published = true;
-            committedRemotely = publications.stream().noneMatch(RunRecord.Publication::remote);
+            state =
+                    publications.stream().anyMatch(RunRecord.Publication::remote)
+                            ? State.RENAMED
+                            : State.PUBLISHED;
         } catch (IOException e) {
             throw new RuninkException(
                     AgentError.OUTPUT.problem(
@@ -258,12 +271,15 @@ public final class OutputCommit {
 
     /** Records that the sinks have committed their prepared data in external systems. */
     public void committedRemotely() {
-        committedRemotely = published;
+        if (state == State.RENAMED) {
+            state = State.PUBLISHED;
+        }
     }
 
     /** Returns whether the run is committed but some of its output is not visible yet. */
     public boolean outstanding() {
-        return committed && !(published && committedRemotely);
+        State now = state;
+        return now == State.COMMITTED || now == State.RENAMED;
     }
 
     /** Fails a committed run because one of its sinks could not complete its commit. */
@@ -281,7 +297,7 @@ public final class OutputCommit {
             RunReport report,
             SortedMap<String, Bookmark> bookmarks)
             throws InterruptedException {
-        held = true;
+        state = State.HELD;
         RetryingBarn patient = new RetryingBarn(barn);
         BarnCommand hold =
                 new BarnCommand.HoldRun(
@@ -295,8 +311,11 @@ public final class OutputCommit {
             return report;
         } catch (RuninkException e) {
             BarnImage image = patient.ask(barn::image);
-            held = accepted(image, publications);
-            return held ? report : Reports.with(report, RunStatus.FAILED, e.problems());
+            if (accepted(image, publications)) {
+                return report;
+            }
+            state = State.OPEN;
+            return Reports.with(report, RunStatus.FAILED, e.problems());
         }
     }
 

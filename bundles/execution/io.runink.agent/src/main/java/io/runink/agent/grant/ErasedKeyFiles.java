@@ -9,12 +9,12 @@ import io.runink.api.flow.SubjectScope;
 import io.runink.api.log.DecisionLog;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.plan.InternalPurpose;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.support.erasure.DigestKey;
 import io.runink.support.erasure.ErasedKeys;
 import io.runink.support.erasure.Suppression;
 import io.runink.support.home.HomeStore;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,12 +36,9 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
      * @throws RuninkException if they are unknown, because the run could restore erased rows
      */
     public Optional<Suppression> of(RunRecord run, Dag dag, Map<String, String> uris) {
-        RunOrigin origin = run.origin();
+        RunAttributes attributes = RunAttributes.of(run.origin());
         boolean applies =
-                origin == null
-                        || InternalPurpose.of(origin.again())
-                                .map(InternalPurpose::omitsErasedPersons)
-                                .orElse(true);
+                attributes.purpose().map(InternalPurpose::omitsErasedPersons).orElse(true);
         // A contract may have lost its labels. Other runs need not wait for a cluster that has no
         // digests.
         boolean possible =
@@ -55,8 +52,8 @@ public record ErasedKeyFiles(Path home, HomeReplica replica, Supplier<Optional<D
         if (!applies || !possible) {
             return Optional.empty();
         }
-        boolean internal = origin != null && InternalPurpose.of(origin.again()).isPresent();
-        return HomeStore.of(replica).find(() -> read(run.herd(), dag, uris, internal));
+
+        return HomeStore.of(replica).find(() -> read(run.herd(), dag, uris, attributes.internal()));
     }
 
     /** Returns a warning for each source that may load erased persons unnoticed. */

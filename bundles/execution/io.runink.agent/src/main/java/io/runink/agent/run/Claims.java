@@ -16,6 +16,7 @@ import io.runink.api.slice.SinkTask;
 import io.runink.api.table.Tables;
 import io.runink.spi.change.ChangeConnector;
 import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.RunAttributes;
 import io.runink.support.run.RunSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,8 @@ final class Claims {
     /** Selects the settings of a slice once, so that its reuse key and its claim agree. */
     static SliceRequest request(
             SlicePlan plan, Grants grants, RunServices services, @Nullable RunRecord run) {
-        RunSettings locked = run == null ? RunSettings.NONE : RunSettings.of(run);
+        RunSettings locked =
+                run == null ? RunSettings.NONE : RunAttributes.of(run.origin()).settings();
         Map<String, Map<String, String>> settings = new HashMap<>();
         for (String name : plan.plugins()) {
             Map<String, String> values = locked.on(services.barn().node(), name);
@@ -83,7 +85,9 @@ final class Claims {
                                         plan.nodes(),
                                         services.barn().image(),
                                         warnings)
-                                .with(ConnectorDescriptor.AGAIN, assignment.again())
+                                .with(
+                                        ConnectorDescriptor.AGAIN,
+                                        RunAttributes.of(assignment).rereads())
                                 .with(ChangeConnector.WAIT, waits(assignment, archive.dag())),
                         assignment.plan().crossings()),
                 grants.of(plan).stream().map(Grants.Grant::endpoint).toList(),

@@ -11,7 +11,7 @@ import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunRequest;
+import io.runink.support.run.RunAttributes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,7 +80,7 @@ record ReuseKey(
                     herd.reusesSlices()
                             && known
                             && origin != null
-                            && !origin.again().containsKey(RunRequest.NEW_SLICES)
+                            && !RunAttributes.of(origin).newSlices()
                             && origin.engine().isEmpty()
                             // The flight recorder leaves threads and files behind.
                             && assignment.recordings().isEmpty()

@@ -9,8 +9,8 @@ import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.SlicePlan;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunRequest;
 import io.runink.spi.change.LogBookmark;
+import io.runink.support.run.RunAttributes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,7 +100,7 @@ public final class SliceDemand {
     Optional<ReuseKey> key(SliceRequest request, SliceLauncher.Shape shape) {
         return Optional.ofNullable(owner)
                 .map(it -> ReuseKey.of(it, request, shape, dag, assignment.plan().dagDigest()))
-                .filter(it -> it.builtIn() || !assignment.again().containsKey(RunRequest.ONE_OFF))
+                .filter(it -> it.builtIn() || !RunAttributes.of(assignment).oneOff())
                 .map(it -> retaining(it, request.plan()));
     }
 

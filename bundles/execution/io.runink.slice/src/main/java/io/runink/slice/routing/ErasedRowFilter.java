@@ -5,6 +5,7 @@ import io.runink.slice.pipeline.Counters;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.spi.step.KeptRows;
 import io.runink.support.erasure.Suppression;
+import io.runink.support.run.StoredSentences;
 import java.util.List;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -77,8 +78,7 @@ public final class ErasedRowFilter {
                         : found == 1
                                 ? "1 row of an erased person"
                                 : found + " rows of erased persons";
-        // Row provenance recognizes the node by the start of the message.
-        String node = "'" + counters.node() + "' ";
+        String node = StoredSentences.erasedRowsOf(counters.node());
         report.warn(
                 suppresses
                         ? SliceError.SUPPRESSED.problem(

@@ -9,6 +9,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.table.ReadGaps;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SourceColumns;
+import io.runink.support.run.StoredSentences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -323,17 +324,10 @@ public final class SourceNames implements SourceColumns {
     }
 
     private void differ(List<String> missing, List<String> others) {
-        List<String> parts = new ArrayList<>();
-        if (!missing.isEmpty()) {
-            parts.add("lacks " + shown(missing) + ", which will be null");
-        }
-        if (!others.isEmpty()) {
-            parts.add("has " + shown(others) + ", which the contract does not declare");
-        }
-        if (!parts.isEmpty()) {
+        if (!missing.isEmpty() || !others.isEmpty()) {
             warnings.warn(
                     SourceError.COLUMNS_DIFFER.problem(
-                            "source '" + source + "' " + String.join(" and ", parts),
+                            StoredSentences.columnsDiffer(source, shown(missing), shown(others)),
                             "if a column has a different name in the source, map it with"
                                     + " @Name(\"…\")"
                                     + adoption(others)));

@@ -7,10 +7,9 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ public record GoldenRun(
         // command, and these share only slices that have run no code but Runink's.
         run =
                 context.kernel().temporary()
-                        ? run.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, "")))
+                        ? RunAttributes.NONE.asOneOff().applyTo(run)
                         : run.inNewSlices();
         RunRequest request = partition.isEmpty() ? run.sampled() : run.partitioned(partition);
         return GoldenError.unlessInterrupted(

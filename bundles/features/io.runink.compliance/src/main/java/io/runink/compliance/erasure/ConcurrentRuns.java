@@ -5,8 +5,8 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ComplianceError;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunPurpose;
-import io.runink.servicekit.context.PastRuns;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +63,7 @@ final class ConcurrentRuns {
                         .filter(it ->
                                 it.status() == RunStatus.COMPLETED && herds.contains(it.herd()))
                         .filter(it -> RunPurpose.of(it) != RunPurpose.TRIAL)
-                        .filter(it -> !PastRuns.outputs(it).isEmpty());
+                        .filter(it -> !WrittenDatasets.of(it).isEmpty());
         Stream.concat(runs(image, all, RunStatus.COMPLETED::equals), published)
                 .filter(it -> !before.contains(it.run()))
                 .findFirst()

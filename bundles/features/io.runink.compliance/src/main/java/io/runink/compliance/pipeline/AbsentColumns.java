@@ -14,6 +14,7 @@ import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.run.StoredSentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds the personal columns that a source has lost. Earlier runs may have leaked their values, and
@@ -151,17 +151,8 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
                         RunFilter.ALL
                                 .ofPipeline(latest.herd(), latest.scenario())
                                 .withoutInternal())
-                .allMatch(it -> lacked(it, format.source(), columns));
-    }
-
-    /** Stored reports name the columns only in a warning. If its text differs, the gap remains. */
-    private static boolean lacked(RunRecord run, Node.Source source, List<String> columns) {
-        return Stream.ofNullable(run.report())
-                .flatMap(it -> it.warnings().stream())
-                .filter(it -> it.code().equals(COLUMNS_DIFFER))
-                .map(it -> it.message().split(", which will be null", 2)[0].split(" lacks ", 2))
-                .filter(it -> it.length == 2 && it[0].equals("source '" + source.name() + "'"))
-                .anyMatch(it ->
-                        columns.stream().allMatch(column -> it[1].contains("'" + column + "'")));
+                .map(RunRecord::report)
+                .allMatch(it ->
+                        it != null && StoredSentences.lacked(it, format.source().name(), columns));
     }
 }

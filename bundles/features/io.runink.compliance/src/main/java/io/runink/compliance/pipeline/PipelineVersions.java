@@ -7,10 +7,11 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.history.RunGroup;
 import io.runink.support.run.ContinuousRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ final class PipelineVersions {
     boolean add(RunRecord run, List<PipelineRun> earlier) {
         List<Object> version = PastRuns.version(run);
         List<DataFlow> own = remaining.getOrDefault(version, List.of());
-        List<DatasetName> outputs = PastRuns.outputs(run).stream().filter(this::mayExist).toList();
+        List<DatasetName> outputs =
+                WrittenDatasets.of(run).stream().filter(this::mayExist).toList();
         boolean traced =
                 own.stream().anyMatch(it -> describes(it, run))
                         || outputs.stream().allMatch(it -> writtenSince(run, it));

@@ -9,7 +9,6 @@ import io.runink.api.dag.Program;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.error.Problem;
 import io.runink.api.plan.InternalPurpose;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
@@ -27,6 +26,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.DagConfinement;
 import io.runink.servicekit.deploy.PersonalColumns;
 import io.runink.servicekit.file.SampleFile;
+import io.runink.support.run.RunAttributes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,7 +80,7 @@ public record DraftTrial(ServiceContext context, DraftServices services, Path sc
                         RunRequest.builder(archive, scratch)
                                 .inputs(inputs)
                                 .outputs(outputs)
-                                .again(BookmarkMode.RESTART.addedTo(Map.of()))
+                                .again(RunAttributes.RESTART.entries())
                                 .build()
                                 .sampled(),
                         CAPACITY_WAIT);

@@ -16,6 +16,7 @@ import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TextFile;
+import io.runink.support.run.StoredSentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -36,8 +35,6 @@ public record TableAdoption(
         Supplier<PipelineGenerator> generator,
         Supplier<ScenarioReader> scenarioReader,
         DriftService.DriftRequest request) {
-
-    private static final Set<String> WARNINGS = Set.of("RNK-POSTGRES-029", "RNK-JDBC-031");
 
     /** The options that describe one table, and so do not carry over to another. */
     private static final Pattern PER_TABLE =
@@ -121,11 +118,7 @@ public record TableAdoption(
     }
 
     private static Stream<String> reported(RunRecord run) {
-        return Optional.ofNullable(run.report()).stream()
-                .flatMap(it -> it.warnings().stream())
-                .filter(it -> WARNINGS.contains(it.code()))
-                .map(it -> it.message().replaceAll("^.*?not copied: | and \\d+ more$", ""))
-                .flatMap(it -> Stream.of(it.split(", ", -1)));
+        return Stream.ofNullable(run.report()).flatMap(StoredSentences::tablesNotCopied);
     }
 
     /** Returns whether the table has been added or ignored since the run. */

@@ -11,7 +11,6 @@ import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.Bindings;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
@@ -30,6 +29,7 @@ import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.BoundPipeline;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,7 +195,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
                 builder.outputs(outputs)
                         .isolation(deployed.isolation())
                         // From their bookmarks, incremental sources would usually return no rows.
-                        .again(BookmarkMode.RESTART.addedTo(Map.of()))
+                        .again(RunAttributes.RESTART.entries())
                         .build();
         return request.openPlaceholder().isPresent()
                 ? request.partitioned(lastPartition(deployed))

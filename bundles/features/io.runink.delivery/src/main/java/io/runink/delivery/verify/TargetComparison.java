@@ -15,6 +15,7 @@ import io.runink.service.verify.VerifyService.TargetCounts;
 import io.runink.service.verify.VerifyService.TargetVerdict;
 import io.runink.service.verify.VerifyService.VerifiedTarget;
 import io.runink.servicekit.context.PastRuns;
+import io.runink.support.run.StoredSentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,10 +64,7 @@ record TargetComparison(
         if (shared) {
             notes.add("extra rows are not reported, because they may belong to other partitions");
         }
-        boolean lacking =
-                actual.report().warnings().stream()
-                        .anyMatch(it ->
-                                it.message().startsWith("source '" + target.name() + "' lacks"));
+        boolean lacking = StoredSentences.lacked(actual.report(), target.name(), List.of());
         // A JSON file omits null values, so only a table can lack a column.
         if (lacking && dag.external(dag.node(target.name()))) {
             notes.add("the target lacks columns of the contract, which were compared as null");

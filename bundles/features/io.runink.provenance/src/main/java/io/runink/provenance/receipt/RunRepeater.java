@@ -24,6 +24,7 @@ import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.run.RunAttributes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -71,7 +72,7 @@ public record RunRepeater(ServiceContext context, Supplier<PluginAdmin> pluginAd
                                     Path.of(origin.workspace()),
                                     builds,
                                     null)
-                                    .rereading(origin.again())
+                                    .rereading(RunAttributes.of(origin).entries())
                                     .partitioned(origin.partition())
                                     .inPlaceOf("", run.run())
                                     .toBuilder()

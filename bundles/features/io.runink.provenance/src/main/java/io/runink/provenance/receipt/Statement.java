@@ -15,7 +15,7 @@ import io.runink.json.ContractHash;
 import io.runink.service.run.RunDetail;
 import io.runink.service.run.RunPurpose;
 import io.runink.spi.change.LogBookmark;
-import io.runink.support.run.RunSettings;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ record Statement(
                         Optional.ofNullable(run.origin()).map(RunOrigin::engine).orElse(""),
                         reusedSlices(report),
                         plugins(run, report),
-                        RunSettings.of(run).values(),
+                        RunAttributes.of(run.origin()).settings().values(),
                         dag == null
                                 ? List.of()
                                 : dag.contracts().stream().map(Statement::contract).toList(),

@@ -12,6 +12,7 @@ import io.runink.api.run.RunReport;
 import io.runink.service.provenance.RowProvenance.RowLoss;
 import io.runink.service.provenance.RowVerdict;
 import io.runink.service.registry.NodeDescriptions;
+import io.runink.support.run.StoredSentences;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines where and why a row stopped. */
 final class RowLosses {
-
-    /** The warning of a node that has omitted the rows of erased persons. */
-    private static final String SUPPRESSED = "RNK-SLICE-053";
 
     private RowLosses() {}
 
@@ -65,11 +63,7 @@ final class RowLosses {
     }
 
     private static boolean suppresses(@Nullable RunReport report, Node node) {
-        return report != null
-                && report.warnings().stream()
-                        .anyMatch(it ->
-                                it.code().equals(SUPPRESSED)
-                                        && it.message().startsWith("'" + node.name() + "' "));
+        return report != null && StoredSentences.suppressedRows(report, node.name());
     }
 
     /** The cause is certain only at a source that omits rows for no other reason. */

@@ -16,6 +16,7 @@ import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -106,7 +107,9 @@ record RowTrace(
                         true,
                         queue,
                         Path.of(origin.workspace()))
-                .rereading(origin.again()).partitioned(origin.partition()).toBuilder()
+                        .rereading(RunAttributes.of(origin).entries())
+                        .partitioned(origin.partition())
+                        .toBuilder()
                         // The URI of --input may refer to a connection, whose address may
                         // have changed.
                         .connections(origin.connections())

@@ -1,19 +1,19 @@
 package io.runink.quarantine.queue;
 
 import io.runink.api.command.KernelInfo;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
-import io.runink.servicekit.history.EndedRun;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
+import io.runink.support.run.RunAttributes;
 import java.lang.ref.SoftReference;
 import java.util.BitSet;
 import java.util.Collection;
@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -162,7 +161,7 @@ public final class QueueIndex {
                 || report == null
                 || run.status() != RunStatus.COMPLETED
                 || RunDefinition.of(run).isEmpty()
-                || PastRuns.outputs(run).isEmpty()) {
+                || WrittenDatasets.of(run).isEmpty()) {
             return;
         }
         long rejected = report.rows().quarantined();
@@ -193,9 +192,7 @@ public final class QueueIndex {
     }
 
     private static boolean rewinds(RunRecord run) {
-        Map<String, String> again = Objects.requireNonNull(run.origin()).again();
-        return BookmarkMode.of(again).kind() == BookmarkMode.Kind.RESTART
-                || again.keySet().stream().anyMatch(it -> !it.startsWith("/"));
+        return RunAttributes.of(run.origin()).goesBack();
     }
 
     /** Converts row numbers. */

@@ -2,8 +2,8 @@ package io.runink.quarantine.queue;
 
 import io.runink.api.error.PlainText;
 import io.runink.api.plan.RowReplay;
+import io.runink.service.history.RunGroup;
 import io.runink.service.quarantine.QuarantineService.RowState;
-import io.runink.servicekit.history.RunGroup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,6 +20,7 @@ import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -77,8 +78,7 @@ final class EarlierRows {
     /** Returns the corrected rows, and then the open ones. */
     List<KeyedQueue.Row> select(QueueIndex index) {
         RunOrigin origin = run.origin();
-        Optional<InternalPurpose> purpose =
-                Optional.ofNullable(origin).flatMap(it -> InternalPurpose.of(it.again()));
+        Optional<InternalPurpose> purpose = RunAttributes.of(origin).purpose();
         if (origin == null || purpose.filter(it -> it != InternalPurpose.COMPARISON).isPresent()) {
             return List.of();
         }

@@ -9,7 +9,6 @@ import io.runink.api.dag.RemoteUri;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.run.Bindings;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -21,6 +20,7 @@ import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.RunAttributes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -166,9 +166,8 @@ final class OverwriteCheck {
     }
 
     private static boolean rewinds(RunRecord run, ExternalSource source) {
-        Map<String, String> again = run.origin() == null ? Map.of() : run.origin().again();
-        return again.containsKey(source.name())
-                || BookmarkMode.of(again).kind() == BookmarkMode.Kind.RESTART;
+        RunAttributes attributes = RunAttributes.of(run.origin());
+        return attributes.rereads().containsKey(source.name()) || attributes.restarts();
     }
 
     /** Each combination of the values that a pipeline uses has its own bookmark. */

@@ -11,8 +11,8 @@ import io.runink.refresh.state.Job;
 import io.runink.refresh.state.JobState;
 import io.runink.refresh.state.StateSnapshot;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.RunGroup;
 import io.runink.servicekit.history.WriteEffect;
+import io.runink.support.run.RunAttributes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -271,7 +271,8 @@ public record Rerun(Method method, List<Job> due, List<Job> runs) {
                 method == Method.REREAD
                         || (method == Method.CONTINUE_WORKFLOW
                                 && job.workflow()
-                                        .filter(it -> RunGroup.goesBack(it.launch().origin()))
+                                        .filter(it ->
+                                                RunAttributes.of(it.launch().origin()).goesBack())
                                         .isPresent());
         // A manual run with other datasets advances no bookmark.
         boolean bookmarked =

@@ -4,7 +4,6 @@ import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.error.RuninkException;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunRequest;
@@ -19,8 +18,8 @@ import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.DeploymentRequests;
 import io.runink.servicekit.deploy.WorkflowCatalog;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,8 +41,7 @@ public record RerunStarter(
                 });
         return switch (rerun.method()) {
             case RUN -> run(request(job, image));
-            case REREAD ->
-                    run(request(job, image).rereading(BookmarkMode.RESTART.addedTo(Map.of())));
+            case REREAD -> run(RunAttributes.RESTART.applyTo(request(job, image)));
             case CONTINUE_WORKFLOW -> {
                 Workflow workflow = job.workflow().orElseThrow();
                 new WorkflowCatalog(context, workflows)

@@ -1,6 +1,6 @@
 package io.runink.refresh.state;
 
-import io.runink.servicekit.history.RunGroup;
+import io.runink.service.history.RunGroup;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.runink.refresh.state;
 
-import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.service.history.RunGroup.Period;
 import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.runink.refresh.state;
 
-import io.runink.servicekit.history.RunGroup;
-import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;

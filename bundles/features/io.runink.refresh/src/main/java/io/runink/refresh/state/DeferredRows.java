@@ -1,9 +1,9 @@
 package io.runink.refresh.state;
 
 import io.runink.service.Durations;
-import io.runink.servicekit.history.RunGroup;
-import io.runink.servicekit.history.RunGroup.Period;
-import io.runink.servicekit.history.Timeline;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
+import io.runink.service.history.Timeline;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.runink.refresh.state;
 
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
-import io.runink.servicekit.history.EndedRun;
+import io.runink.service.history.EndedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -2,8 +2,8 @@ package io.runink.refresh.state;
 
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scenario.WorkflowStep;
-import io.runink.servicekit.history.EndedRun;
-import io.runink.servicekit.history.RunGroup;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunGroup;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.runink.refresh.state;
 
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.servicekit.history.EndedRun;
+import io.runink.service.history.EndedRun;
 import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.WriteEffect;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.runink.refresh.state;
 
 import io.runink.api.run.RunRecord;
 import io.runink.refresh.state.JobState.Cause;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunGroup;
+import io.runink.service.history.RunGroup.Period;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.EndedRun;
-import io.runink.servicekit.history.RunGroup;
-import io.runink.servicekit.history.RunGroup.Period;
 import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,12 +2,12 @@ package io.runink.refresh.state;
 
 import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
+import io.runink.service.history.EndedRun;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.history.EndedRun;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

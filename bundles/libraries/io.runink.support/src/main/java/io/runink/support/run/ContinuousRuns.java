@@ -2,9 +2,7 @@ package io.runink.support.run;
 
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Node;
-import io.runink.api.deploy.RunCause;
 import io.runink.api.plan.Assignment;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.slice.SliceMessage;
 import java.time.Duration;
@@ -25,17 +23,16 @@ public final class ContinuousRuns {
     private ContinuousRuns() {}
 
     public static boolean is(RunRecord run) {
-        RunOrigin origin = run.origin();
-        return origin != null && origin.again().containsKey(RunCause.LINEAGE);
+        return RunAttributes.of(run.origin()).continuous();
     }
 
     public static boolean is(Assignment run) {
-        return run.again().containsKey(RunCause.LINEAGE);
+        return RunAttributes.of(run).continuous();
     }
 
     /** Returns whether a run omits the files that would only repeat those of an earlier one. */
     public static boolean compact(Assignment run) {
-        return !run.again().getOrDefault(RunCause.LINEAGE, "").isEmpty();
+        return !RunAttributes.of(run).sharedLineage().isEmpty();
     }
 
     /** See {@link #compact(Assignment)}. */
@@ -45,8 +42,7 @@ public final class ContinuousRuns {
 
     /** Returns the run whose lineage describes this one: itself, unless it is compact. */
     public static String lineage(RunRecord run) {
-        RunOrigin origin = run.origin();
-        String shared = origin == null ? "" : origin.again().getOrDefault(RunCause.LINEAGE, "");
+        String shared = RunAttributes.of(run.origin()).sharedLineage();
         return shared.isEmpty() ? run.run() : shared;
     }
 

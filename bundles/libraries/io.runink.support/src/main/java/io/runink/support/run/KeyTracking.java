@@ -1,6 +1,5 @@
 package io.runink.support.run;
 
-import io.runink.api.command.Callback;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunRecord;
 import io.runink.api.slice.SliceMessage;
@@ -8,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Follows rejected rows through later runs by their keys. The agent calls it for its runs. */
-@Callback
+@ConsumerType
 public interface KeyTracking {
     /** The extension of the file in the quarantine directory that lists what a run has found. */
     String EXTENSION = ".keys";

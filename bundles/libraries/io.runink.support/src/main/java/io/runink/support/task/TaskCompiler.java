@@ -1,14 +1,14 @@
 package io.runink.support.task;
 
-import io.runink.api.command.Callback;
 import io.runink.api.scenario.Tag;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Checks the tasks of a tool that the compiler does not know, and collects their files. */
-@Callback
+@ConsumerType
 public interface TaskCompiler {
 
     /** Returns the first argument of the tag {@code @task}. */

@@ -5,10 +5,10 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.catalog.PipelineCatalog.PipelineRunCounts;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunPurpose;
 import io.runink.service.run.RunSummary;
-import io.runink.servicekit.context.PastRuns;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +99,7 @@ record PipelineRuns(
         // A report does not list the datasets that a task declares.
         boolean task = origin != null && origin.task() != null;
         boolean writes =
-                status == RunStatus.COMPLETED && (task || !PastRuns.outputs(record).isEmpty());
+                status == RunStatus.COMPLETED && (task || !WrittenDatasets.of(record).isEmpty());
         Execution execution = new Execution(RunSummary.of(record), origin);
         return new PipelineRuns(
                 new PipelineRunCounts(

@@ -6,7 +6,6 @@ import io.runink.api.dag.Program;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.Plugin;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -21,6 +20,7 @@ import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.run.RunAttributes;
 import io.runink.support.run.RunSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +69,10 @@ public record SettingCanary(
         }
         // The other settings keep their values, even if a user changes them meanwhile.
         Map<String, String> values =
-                new TreeMap<>(RunSettings.of(new PastRuns(context).require(before.run())).values());
+                new TreeMap<>(
+                        RunAttributes.of(new PastRuns(context).require(before.run()).origin())
+                                .settings()
+                                .values());
         String name = plugin.name() + "/" + key;
         values.keySet().removeIf(it -> it.startsWith(name + "@"));
         String current = values.put(name, value);
@@ -125,7 +128,7 @@ public record SettingCanary(
                 .filter(it ->
                         it.origin() != null
                                 && it.origin().replay() == null
-                                && InternalPurpose.of(it.origin().again()).isEmpty())
+                                && !RunAttributes.of(it.origin()).internal())
                 .findFirst()
                 .orElseThrow(() -> unusable("no matching run has completed with it"));
     }
@@ -147,8 +150,9 @@ public record SettingCanary(
                         .isolation(origin.isolation())
                         .partition(origin.partition())
                         .again(
-                                new RunSettings(new TreeMap<>(values))
-                                        .addedTo(BookmarkMode.RESTART.addedTo(Map.of())))
+                                RunAttributes.RESTART
+                                        .withSettings(new RunSettings(new TreeMap<>(values)))
+                                        .entries())
                         .boundAs(run)
                         .build();
         return new InternalRuns(context, InternalPurpose.COMPARISON).run(request.inNewSlices());

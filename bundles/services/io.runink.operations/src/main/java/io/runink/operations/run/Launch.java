@@ -36,6 +36,7 @@ import io.runink.service.workflow.WorkflowDetail;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.WorkflowCatalog;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -257,7 +258,10 @@ public final class Launch {
                 .builds(builds)
                 .recordings(request.recordings())
                 .access(context.caller().access())
-                .again(rereading.mode().addedTo(rereading.from(archive.dag(), installed)))
+                .again(
+                        RunAttributes.rereading(rereading.from(archive.dag(), installed))
+                                .withBookmarkMode(rereading.mode())
+                                .entries())
                 .partition(request.partition())
                 .parameters(parameters(archive.dag()))
                 .engine(request.engine())

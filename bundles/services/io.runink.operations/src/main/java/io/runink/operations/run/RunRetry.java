@@ -10,7 +10,6 @@ import io.runink.api.error.TaskError;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
@@ -25,6 +24,7 @@ import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,7 +98,7 @@ public record RunRetry(ServiceContext context, Supplier<DagRegistry> registry, R
                 .outputs(origin.outputs())
                 .isolation(origin.isolation())
                 .access(origin.access())
-                .again(InternalPurpose.removedFrom(origin.again()))
+                .again(RunAttributes.of(origin).forRetry().entries())
                 .partition(origin.partition())
                 .parameters(Parameters.declared(archive.dag().parameters(), origin.parameters()))
                 .deployment(origin.deployment())

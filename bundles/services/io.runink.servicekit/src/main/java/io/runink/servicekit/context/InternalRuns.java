@@ -14,6 +14,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.RunStatus;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,8 @@ public final class InternalRuns {
             DagStore.rejectInternal(request.archive().dag());
         }
         RunReport report =
-                context.runUnchecked(request.rereading(purpose.addedTo(request.again())), wait);
+                context.runUnchecked(
+                        RunAttributes.of(request).withPurpose(purpose).applyTo(request), wait);
         if (report.status().equals(RunStatus.HELD.text())) {
             context.platformRuns().discard(report.run());
         }

@@ -3,6 +3,7 @@ package io.runink.servicekit.context;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.json.Json;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunPurpose;
@@ -37,7 +38,7 @@ record LatestRun(String run, Instant started) {
                         PastRuns.version(run),
                         Bindings.of(run),
                         run.status(),
-                        PastRuns.outputs(run).isEmpty(),
+                        WrittenDatasets.of(run).isEmpty(),
                         BucketQueues.directory(run).orElse(""));
         return Optional.of(
                 Map.entry(Sha256.hex(Json.bytes(key)), new LatestRun(run.run(), run.started())));

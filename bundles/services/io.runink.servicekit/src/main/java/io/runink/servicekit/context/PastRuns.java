@@ -1,20 +1,17 @@
 package io.runink.servicekit.context;
 
 import io.runink.api.access.Action;
-import io.runink.api.dag.DatasetUri;
 import io.runink.api.error.RuninkException;
-import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.RowIndex;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.service.ServiceError;
+import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunFilter;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -123,7 +120,7 @@ public final class PastRuns {
             if (!latest.containsKey(version(run))) {
                 // An audit is a run of the same version that discards its outputs.
                 find(run.run())
-                        .filter(it -> !outputs(it).isEmpty())
+                        .filter(it -> !WrittenDatasets.of(it).isEmpty())
                         .ifPresent(it -> {
                             latest.put(version(run), it);
                             partitions.add(List.of(version(run), run.partition()));
@@ -138,22 +135,6 @@ public final class PastRuns {
     /** Brings all replicated lineage into this home, or else that of the latest runs. */
     public void fetchLineage() {
         context.files().fetchLineage(() -> fetchLatest(completed()));
-    }
-
-    /** Returns the datasets that a run's sinks wrote; empty for a dry run. */
-    public static List<DatasetName> outputs(RunRecord run) {
-        return Optional.ofNullable(run.report()).stream()
-                .flatMap(it -> it.outputs().stream())
-                .flatMap(it -> dataset(it.uri()))
-                .toList();
-    }
-
-    /** Returns the dataset of an output in a report, unless its rows were discarded. */
-    public static Stream<DatasetName> dataset(String uri) {
-        return (uri.startsWith("file:")
-                        ? Stream.of(DatasetName.of(Path.of(URI.create(uri))))
-                        : DatasetName.of(uri).stream())
-                .filter(it -> !it.equals(DatasetName.of(DatasetUri.DISCARD)));
     }
 
     /** Finds a run, and brings its files into this home. Throws if a replicated one is missing. */

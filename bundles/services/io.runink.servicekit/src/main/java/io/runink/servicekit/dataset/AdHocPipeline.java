@@ -18,6 +18,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.servicekit.file.TextFile;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -283,7 +284,7 @@ public final class AdHocPipeline {
         runs.register(herd, archive);
         RunRequest request =
                 new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder);
-        return runs.complete(request.rereading(new TreeMap<>(Map.of(RunRequest.ONE_OFF, ""))));
+        return runs.complete(RunAttributes.NONE.asOneOff().applyTo(request));
     }
 
     private static List<String> read(Path out) throws IOException {

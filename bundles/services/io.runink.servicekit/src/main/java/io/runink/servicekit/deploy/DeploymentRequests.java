@@ -8,12 +8,12 @@ import io.runink.api.error.EditDistance;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.parameter.Parameters;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.service.ServiceError;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -73,19 +73,19 @@ public final class DeploymentRequests {
     }
 
     /**
-     * Returns the reserved entries of a run with the given parameter values. If those differ from
-     * the deployed ones, the run does other work, and must not complete a partition.
+     * Returns the attributes of a run with the given parameter values. If those differ from the
+     * deployed ones, the run does other work, and must not complete a partition.
      */
-    public static Map<String, String> marks(
+    public static RunAttributes attributes(
             ServiceContext context,
             Deployment deployment,
             List<RunRequest> deployed,
             Map<String, String> given) {
         Barn barn = context.platformBarn();
         Herd herd = barn.image().herds().get(deployment.herd());
-        // An older node would ignore the entry, and its state would diverge.
+        // An older node would ignore the attribute, and its state would diverge.
         if (given.isEmpty() || herd == null || !barn.upgraded()) {
-            return Map.of();
+            return RunAttributes.NONE;
         }
         for (RunRequest request : deployed) {
             Dag dag = request.archive().dag();
@@ -102,9 +102,9 @@ public final class DeploymentRequests {
                                     set,
                                     Parameters.declared(set, request.parameters()),
                                     herd.parameters()))) {
-                return Map.of(RunOrigin.OTHER_VALUES, "");
+                return RunAttributes.NONE.withOtherValues();
             }
         }
-        return Map.of();
+        return RunAttributes.NONE;
     }
 }

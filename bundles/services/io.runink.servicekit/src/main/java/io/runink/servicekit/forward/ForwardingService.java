@@ -1,11 +1,11 @@
 package io.runink.servicekit.forward;
 
-import io.runink.api.command.Callback;
 import java.util.List;
 import java.util.Optional;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** A service that passes some of its calls to the {@link Forwarder}, and receives them again. */
-@Callback
+@ConsumerType
 public interface ForwardingService {
 
     /** Returns the calls that this service executes for workers. */

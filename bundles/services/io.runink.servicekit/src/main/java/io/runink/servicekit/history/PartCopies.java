@@ -4,6 +4,7 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.run.RunRecord;
 import io.runink.api.task.TaskPart;
+import io.runink.service.history.RunGroup;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.home.FileKind;

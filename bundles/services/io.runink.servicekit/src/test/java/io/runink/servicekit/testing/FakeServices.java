@@ -42,7 +42,7 @@ public final class FakeServices implements ServiceLookup {
                     "ConsumerService",
                     "EngineLookup",
                     "EngineService",
-                    "OutdatedScenarios",
+                    "DatasetStates",
                     "RefreshService",
                     "OutputComparer",
                     "GoldenTests",

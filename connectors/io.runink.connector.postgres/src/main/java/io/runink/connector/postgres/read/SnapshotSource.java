@@ -23,6 +23,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
+import io.runink.support.run.StoredSentences;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -129,8 +130,10 @@ public final class SnapshotSource implements SplitSource {
             DataType type = DataType.parse(column.contractType());
             if (SchemaPlan.widens(field.type(), type)) {
                 String problem =
-                        "column '%s' of table '%s' is %s, which is wider than the contract's %s"
-                                .formatted(field.name(), address.table(), type, field.type());
+                        StoredSentences.wider(
+                                field.name(),
+                                "of table '%s' is %s, which is wider than the contract's %s"
+                                        .formatted(address.table(), type, field.type()));
                 String remedy = "widen the contract with 'runi contract drift --run ID --adopt'";
                 context.columns().warn(PostgresError.COLUMN_WIDER.problem(problem, remedy));
             }

@@ -11,6 +11,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.support.Sha256;
+import io.runink.support.run.StoredSentences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
 /** Identifies the problem behind an alert, and decides which events repeat it. Has no effects. */
 public final class AlertCauses {
     private static final String COLUMNS = "RNK-SOURCE-003";
-    private static final String WIDER = "RNK-POSTGRES-031";
 
     /** The warnings that a source has other columns or tables than its contracts declare. */
     private static final Set<String> DRIFT = Set.of(COLUMNS, "RNK-POSTGRES-029", "RNK-JDBC-031");
@@ -123,13 +123,8 @@ public final class AlertCauses {
         return Optional.ofNullable(report.dlq()).stream()
                 .flatMap(it -> it.byRule().keySet().stream())
                 .filter(it -> it.endsWith(".type"))
-                .map(it -> "column '" + it.substring(0, it.lastIndexOf('.')) + "' ")
-                .flatMap(start ->
-                        report.warnings().stream()
-                                .filter(it ->
-                                        it.code().equals(WIDER) && it.message().startsWith(start))
-                                .limit(1))
-                .map(Problem::message)
+                .map(it -> it.substring(0, it.lastIndexOf('.')))
+                .flatMap(it -> StoredSentences.widening(report, it).stream())
                 .toList();
     }
 

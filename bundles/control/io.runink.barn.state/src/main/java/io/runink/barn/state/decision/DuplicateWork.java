@@ -6,17 +6,14 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.error.Problem;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.workflow.Workflow;
+import io.runink.support.run.RunAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Rejects runs and workflows that would repeat the work of others. Has no side effects. */
 public final class DuplicateWork {
@@ -56,11 +53,6 @@ public final class DuplicateWork {
 
     private DuplicateWork() {}
 
-    /** Returns whether an origin has the entry {@link RunOrigin#EXCLUSIVE}. */
-    public static boolean exclusive(@Nullable RunOrigin origin) {
-        return origin != null && origin.again().containsKey(RunOrigin.EXCLUSIVE);
-    }
-
     /** Rejects a partition that was started or completed while a backfill planned its run. */
     public static Optional<Problem> refusal(Backfill backfill, String partition, BarnImage image) {
         Deployed deployed = image.automation().deployments().get(backfill.key());
@@ -83,7 +75,7 @@ public final class DuplicateWork {
     /** Rejects an exclusive run whose work is in progress. */
     public static Optional<Problem> refusal(OpenRun run, BarnImage image) {
         RunOrigin origin = run.origin();
-        return origin != null && exclusive(origin)
+        return origin != null && RunAttributes.of(origin).exclusive()
                 ? inProgress(
                         List.of(Work.of(run.herd(), run.scenario(), origin, origin.parameters())),
                         image)
@@ -92,7 +84,7 @@ public final class DuplicateWork {
 
     /** Rejects an exclusive workflow if the work of any of its scenarios is in progress. */
     public static Optional<Problem> refusal(Workflow workflow, BarnImage image) {
-        return exclusive(workflow.launch().origin())
+        return RunAttributes.of(workflow.launch().origin()).exclusive()
                 ? inProgress(Work.of(workflow).toList(), image)
                 : Optional.empty();
     }
@@ -115,7 +107,7 @@ public final class DuplicateWork {
         return !run.status().ended()
                 && origin != null
                 && origin.replay() == null
-                && InternalPurpose.of(origin.again()).isEmpty()
+                && !RunAttributes.of(origin).internal()
                 && wanted.contains(
                         Work.of(run.herd(), run.scenario(), origin, origin.parameters()));
     }
@@ -126,7 +118,7 @@ public final class DuplicateWork {
                 "nothing was started; wait for it, or see 'runi why " + other + "'");
     }
 
-    /** Returns a workflow as it is stored, without {@link RunOrigin#EXCLUSIVE}. */
+    /** Returns a workflow as it is stored, without {@link RunAttributes#exclusive}. */
     public static Workflow unmarked(Workflow workflow) {
         Workflow.Launch launch = workflow.launch();
         return new Workflow(
@@ -147,10 +139,8 @@ public final class DuplicateWork {
                 workflow.ended());
     }
 
-    /** Returns an origin as it is stored, without {@link RunOrigin#EXCLUSIVE}. */
+    /** Returns an origin as it is stored, without {@link RunAttributes#exclusive}. */
     public static RunOrigin unmarked(RunOrigin origin) {
-        SortedMap<String, String> again = new TreeMap<>(origin.again());
-        again.remove(RunOrigin.EXCLUSIVE);
-        return origin.withAgain(again);
+        return RunAttributes.of(origin).forStorage().applyTo(origin);
     }
 }

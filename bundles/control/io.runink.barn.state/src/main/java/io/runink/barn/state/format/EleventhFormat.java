@@ -9,7 +9,7 @@ import io.runink.api.barn.WorkflowChange;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.notice.Notice;
 import io.runink.api.notice.Receiver;
-import io.runink.barn.state.decision.DuplicateWork;
+import io.runink.support.run.RunAttributes;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,8 +30,9 @@ public final class EleventhFormat {
     public static boolean usedBy(BarnCommand command) {
         return switch (command) {
             case BarnCommand.ChangeWorkflow(WorkflowChange.Open it) ->
-                    it.fill() != null || DuplicateWork.exclusive(it.workflow().launch().origin());
-            case BarnCommand.OpenRun it -> DuplicateWork.exclusive(it.origin());
+                    it.fill() != null
+                            || RunAttributes.of(it.workflow().launch().origin()).exclusive();
+            case BarnCommand.OpenRun it -> RunAttributes.of(it.origin()).exclusive();
             case BarnCommand.EnqueueRun it -> usedBy(it.opened());
             case BarnCommand.PutDeployment it -> it.revision() != null || usedBy(it.deployment());
             case BarnCommand.ApplyProject it ->

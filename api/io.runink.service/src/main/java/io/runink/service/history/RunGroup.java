@@ -1,15 +1,14 @@
-package io.runink.servicekit.history;
+package io.runink.service.history;
 
 import io.runink.api.deploy.RunCause;
 import io.runink.api.plan.RowReplay;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.service.run.RunAggregate;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.context.PastRuns;
+import io.runink.support.run.RunAttributes;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -122,7 +121,7 @@ public record RunGroup(
                     run.span() == null
                             && origin.deployment().isEmpty()
                             && origin.task() == null
-                            && PastRuns.outputs(run).isEmpty();
+                            && WrittenDatasets.of(run).isEmpty();
             return audit
                     ? Optional.empty()
                     : Optional.of(
@@ -160,7 +159,7 @@ public record RunGroup(
         Period period =
                 new Period(replay == null ? ended.from() : created(replay.run()), ended.until());
         Timeline span = Timeline.EMPTY.with(period);
-        boolean restart = BookmarkMode.of(origin.again()).kind() == BookmarkMode.Kind.RESTART;
+        boolean restart = RunAttributes.of(origin).restarts();
         return new RunGroup(
                 definition,
                 ended,
@@ -169,7 +168,7 @@ public record RunGroup(
                 NEVER,
                 ended.from(),
                 restart ? span : Timeline.EMPTY,
-                goesBack(origin) ? span : Timeline.EMPTY,
+                RunAttributes.of(origin).goesBack() ? span : Timeline.EMPTY,
                 Timeline.EMPTY,
                 span,
                 IrregularReads.NONE.with(period, ended.inputs().keySet(), report.warnings()),
@@ -198,12 +197,6 @@ public record RunGroup(
                 periods.plus(other.periods),
                 irregular.plus(other.irregular),
                 scheduled || other.scheduled);
-    }
-
-    /** Returns whether a run reads rows behind its bookmarks. Reserved keys begin with a slash. */
-    public static boolean goesBack(RunOrigin origin) {
-        return BookmarkMode.of(origin.again()).kind() == BookmarkMode.Kind.RESTART
-                || origin.again().keySet().stream().anyMatch(it -> !it.startsWith("/"));
     }
 
     /** Returns whether a run changed the rows of an output. */

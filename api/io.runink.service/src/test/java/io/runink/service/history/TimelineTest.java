@@ -1,9 +1,9 @@
-package io.runink.servicekit.history;
+package io.runink.service.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.json.Json;
-import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.runink.servicekit.history;
+package io.runink.service.history;
 
 import io.runink.api.error.Problem;
 import io.runink.api.table.ReadGaps;
-import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.service.history.RunGroup.Period;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

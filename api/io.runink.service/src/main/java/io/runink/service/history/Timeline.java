@@ -1,6 +1,6 @@
-package io.runink.servicekit.history;
+package io.runink.service.history;
 
-import io.runink.servicekit.history.RunGroup.Period;
+import io.runink.service.history.RunGroup.Period;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

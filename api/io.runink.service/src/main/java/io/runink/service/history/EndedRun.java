@@ -1,4 +1,4 @@
-package io.runink.servicekit.history;
+package io.runink.service.history;
 
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
