@@ -52,6 +52,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.tck</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- A real server for the tests, and the library that unpacks it. -->
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>

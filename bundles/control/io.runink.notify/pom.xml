@@ -50,6 +50,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
+      <artifactId>io.runink.barn.state</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- A real mail server for the tests. -->
     <dependency>
       <groupId>com.github.davidmoten</groupId>

@@ -1,12 +1,12 @@
 package io.runink.service;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The command-line errors, which are documented in {@code docs/errors/cli.md}. */
-public enum ServiceError implements ErrorCode {
+public enum ServiceError implements DeclaredError {
     UNKNOWN_COMMAND("001", ErrorType.USER, ExitStatus.USAGE),
     WRONG_USAGE("002", ErrorType.USER, ExitStatus.USAGE),
     BAD_HERD_NAME("003", ErrorType.USER, ExitStatus.USAGE),
@@ -67,29 +67,15 @@ public enum ServiceError implements ErrorCode {
     NOT_ADOPTED("090", ErrorType.USER, ExitStatus.BAD_INPUT),
     SERVER_REQUIRED("099", ErrorType.USER, ExitStatus.REFUSED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ServiceError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-CLI-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-CLI-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -111,7 +97,7 @@ public enum ServiceError implements ErrorCode {
                     ErrorCategory.NOT_FOUND;
             case NOT_RETRIABLE, KEY_IN_USE -> ErrorCategory.CONFLICT;
             case SERVICE_MISSING, FILES_MISSING -> ErrorCategory.UNAVAILABLE;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

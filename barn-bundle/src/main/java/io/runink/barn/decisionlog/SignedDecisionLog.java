@@ -57,10 +57,6 @@ public final class SignedDecisionLog implements DecisionLog {
         return files;
     }
 
-    Path keyFile() {
-        return keyFile;
-    }
-
     /** Derives the origin from the salt, so it is equal on all nodes and unique to each Barn. */
     private static String origin(State.Decisions decisions) {
         return "runink/"

@@ -1,11 +1,11 @@
 package io.runink.barn.replica;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the administration of replicated files and for backups. */
-public enum ReplicaError implements ErrorCode {
+public enum ReplicaError implements DeclaredError {
     TOO_FEW_COPIES("061", ErrorType.USER, ExitStatus.REFUSED),
     NOT_LOST("062", ErrorType.USER, ExitStatus.REFUSED),
     OBJECT_STORE("063", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),
@@ -14,28 +14,14 @@ public enum ReplicaError implements ErrorCode {
     BACKUP_DAMAGED("066", ErrorType.USER, ExitStatus.RUN_FAILED),
     BACKUP_SEALED("067", ErrorType.USER, ExitStatus.RUN_FAILED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ReplicaError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-BARN-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-BARN-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,12 +1,12 @@
 package io.runink.isolation.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import java.io.IOException;
 
 /** Isolation errors. Explained in {@code docs/errors/isolation.md}. */
-public enum IsolationError implements ErrorCode {
+public enum IsolationError implements DeclaredError {
     /** The machine does not provide the requested level. */
     LEVEL_MISSING("RNK-ISOLATION-001", ErrorType.USER, ExitStatus.REFUSED),
     /** This module does not handle the level, or the request is invalid. */
@@ -24,29 +24,15 @@ public enum IsolationError implements ErrorCode {
     /** A slice cannot listen for some of its hosts. */
     LISTENING("RNK-ISOLATION-008", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     IsolationError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     /** Returns a short description of an I/O failure. */

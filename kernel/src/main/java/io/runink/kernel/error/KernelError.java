@@ -1,11 +1,11 @@
 package io.runink.kernel.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of the kernel process. Explained in {@code docs/errors/kernel.md}. */
-public enum KernelError implements ErrorCode {
+public enum KernelError implements DeclaredError {
     UNEXPECTED("RNK-KERNEL-001", ErrorType.INTERNAL, ExitStatus.DEFECT),
     HOME("RNK-KERNEL-002", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     HOME_BUSY("RNK-KERNEL-003", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
@@ -25,28 +25,14 @@ public enum KernelError implements ErrorCode {
     HTTP_OTHER("RNK-KERNEL-017", ErrorType.USER, ExitStatus.USAGE),
     HTTP_SILENT("RNK-KERNEL-018", ErrorType.RESOURCES, ExitStatus.RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     KernelError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

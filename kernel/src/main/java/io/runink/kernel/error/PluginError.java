@@ -1,11 +1,11 @@
 package io.runink.kernel.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Plugin errors. Explained in {@code docs/errors/plugin.md}. */
-public enum PluginError implements ErrorCode {
+public enum PluginError implements DeclaredError {
     UNKNOWN("RNK-PLUGIN-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     UNREADABLE("RNK-PLUGIN-002", ErrorType.USER, ExitStatus.BAD_INPUT),
     NO_BUNDLE("RNK-PLUGIN-003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -25,28 +25,14 @@ public enum PluginError implements ErrorCode {
     NO_BUILD_BEFORE("RNK-PLUGIN-017", ErrorType.USER, ExitStatus.BAD_INPUT),
     NEEDED("RNK-PLUGIN-018", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     PluginError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

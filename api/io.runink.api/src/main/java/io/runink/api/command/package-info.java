@@ -1,6 +1,6 @@
 /** The interface through which the launcher or a socket passes commands to a running kernel. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.runink.api.command;
 

@@ -1,7 +1,7 @@
 /** Coded problems: what went wrong, where, and what to do about it. */
 @Export
 @PluginApi
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package io.runink.api.error;
 

@@ -26,12 +26,7 @@ public interface DecisionLogService {
             @Nullable Long after,
             String what,
             boolean denied,
-            boolean hidePlatform) {
-        public DecisionQuery(
-                String herd, String who, @Nullable Integer last, @Nullable Long after) {
-            this(herd, who, last, after, "", false, false);
-        }
-    }
+            boolean hidePlatform) {}
 
     /** Entries, oldest first. */
     record DecisionList(List<DecisionEntry> decisions, @Nullable String next) {}

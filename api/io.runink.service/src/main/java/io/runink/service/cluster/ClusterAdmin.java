@@ -32,16 +32,7 @@ public interface ClusterAdmin {
      * @param partial whether to write it even if something is missing, or to restore it without
      *     what requires the master key
      */
-    record BackupFile(Path file, boolean partial, boolean encrypt) {
-
-        public BackupFile(Path file, boolean partial) {
-            this(file, partial, false);
-        }
-
-        public BackupFile(Path file) {
-            this(file, false);
-        }
-    }
+    record BackupFile(Path file, boolean partial, boolean encrypt) {}
 
     record BarnBackup(Path backup, long revision, BackupContents contents) {}
 
@@ -89,16 +80,7 @@ public interface ClusterAdmin {
             String listen,
             String role,
             Map<String, String> labels,
-            byte @Nullable [] token) {
-        public JoiningNode(
-                Path invitation,
-                String name,
-                String listen,
-                String role,
-                Map<String, String> labels) {
-            this(invitation, name, listen, role, labels, null);
-        }
-    }
+            byte @Nullable [] token) {}
 
     /**
      * A request for a join token.

@@ -18,10 +18,6 @@ public interface EngineService extends EngineLookup {
         public EngineName {
             node = "".equals(node) ? null : node;
         }
-
-        public EngineName(String name) {
-            this(name, null);
-        }
     }
 
     /**
@@ -43,16 +39,6 @@ public interface EngineService extends EngineLookup {
             @Nullable String node) {
         public PutEngine {
             node = "".equals(node) ? null : node;
-        }
-
-        public PutEngine(
-                String name,
-                String address,
-                String staging,
-                @Nullable Path software,
-                String defaultSoftware,
-                int parts) {
-            this(name, address, staging, software, defaultSoftware, parts, null);
         }
     }
 

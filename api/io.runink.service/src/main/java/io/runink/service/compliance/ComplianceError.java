@@ -1,12 +1,12 @@
 package io.runink.service.compliance;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of compliance reports, which are documented in {@code docs/errors/compliance.md}. */
-public enum ComplianceError implements ErrorCode {
+public enum ComplianceError implements DeclaredError {
     NO_KEY("001", ExitStatus.BAD_INPUT),
     NO_EVIDENCE("002", ExitStatus.BAD_INPUT),
     BAD_PERIOD("003", ExitStatus.BAD_INPUT),
@@ -22,27 +22,15 @@ public enum ComplianceError implements ErrorCode {
     /** A warning. */
     OLDER_NODE("012", ExitStatus.FINDINGS);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ComplianceError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-COMPLIANCE-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-COMPLIANCE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -50,7 +38,7 @@ public enum ComplianceError implements ErrorCode {
         return switch (this) {
             case NO_ERASURE -> ErrorCategory.NOT_FOUND;
             case ERASURE_BEGUN, RUN_OPEN, ERASURE_RUNNING, NO_LIFT -> ErrorCategory.CONFLICT;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

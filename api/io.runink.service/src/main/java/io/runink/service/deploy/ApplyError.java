@@ -1,39 +1,27 @@
 package io.runink.service.deploy;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of {@link ProjectService}. They are explained in docs/errors/apply.md. */
-public enum ApplyError implements ErrorCode {
+public enum ApplyError implements DeclaredError {
     STALE("001", ExitStatus.REFUSED),
     OTHER_WORKSPACE("002", ExitStatus.REFUSED),
     NO_PLAN("003", ExitStatus.BAD_INPUT),
     NO_PREVIOUS("004", ExitStatus.BAD_INPUT),
     ENVIRONMENT_CHANGED("005", ExitStatus.REFUSED);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ApplyError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-APPLY-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-APPLY-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override

@@ -37,36 +37,6 @@ public record DeployRequest(
         String herd,
         @Nullable String revision) {
 
-    /** Creates a request that applies to any state of the herd. */
-    public DeployRequest(
-            String name,
-            String dag,
-            @Nullable InputFile jar,
-            TriggerSettings trigger,
-            RuleSettings rules,
-            boolean proposed,
-            List<String> inputs,
-            List<String> outputs,
-            @Nullable IsolationLevel isolation,
-            @Nullable String engine,
-            List<String> parameters,
-            String herd) {
-        this(
-                name,
-                dag,
-                jar,
-                trigger,
-                rules,
-                proposed,
-                inputs,
-                outputs,
-                isolation,
-                engine,
-                parameters,
-                herd,
-                null);
-    }
-
     /**
      * The schedule and events that start runs.
      *

@@ -50,12 +50,7 @@ public interface DeploymentService {
      *
      * @param set the parameter values for this run only, each as {@code NAME=VALUE}
      */
-    record ManualRun(String herd, String name, String partition, List<String> set) {
-
-        public ManualRun(String herd, String name, String partition) {
-            this(herd, name, partition, List.of());
-        }
-    }
+    record ManualRun(String herd, String name, String partition, List<String> set) {}
 
     /**
      * Selects partitions of a deployment.

@@ -8,6 +8,11 @@ public final class HerdNames {
 
     private HerdNames() {}
 
+    /** Returns the path of the file that defines a herd, relative to the workspace. */
+    public static String file(String herd) {
+        return "herd/" + herd + ".herd";
+    }
+
     /** Rejects an invalid name. */
     public static void require(String name) {
         if (!Herd.validName(name)) {

@@ -165,17 +165,8 @@ public interface HerdService {
 
     ConnectionList connections(Caller caller, ConnectionQuery request);
 
-    /** Returns the names of the environments in the caller's workspace. */
-    List<String> environments(Caller caller);
-
     /** Reads an environment file of the caller's workspace. */
     EnvironmentFile environment(Caller caller, EnvironmentName request);
-
-    /**
-     * Returns the herd of an environment with that environment, and changes nothing. It is the
-     * registered herd, or else that of {@code herd/NAME.herd}, or else one with default settings.
-     */
-    Herd define(Caller caller, EnvironmentFile file);
 
     /**
      * Stores an environment with its herd. Rejects a change that could redirect deployments, which

@@ -96,11 +96,6 @@ public record RunGroup(
         return Stream.concat(Stream.ofNullable(completed), Stream.ofNullable(failed));
     }
 
-    /** Adds a run that has ended. */
-    public RunGroup with(RunRecord run) {
-        return of(definition, run).map(this::plus).orElse(this);
-    }
-
     private static Optional<Map.Entry<RunDefinition, RunGroup>> entry(RunRecord run) {
         return RunDefinition.of(run)
                 .filter(_ -> run.status().ended())

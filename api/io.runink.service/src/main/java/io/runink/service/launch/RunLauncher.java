@@ -43,39 +43,6 @@ public interface RunLauncher {
             @Nullable Duration timeout,
             Map<String, String> parameters) {
 
-        /** Creates a request that sets no parameters. */
-        public LaunchRequest(
-                PipelineSource source,
-                List<String> inputs,
-                List<String> outputs,
-                @Nullable IsolationLevel isolation,
-                boolean best,
-                List<String> plugins,
-                String partition,
-                String engine,
-                RereadOptions reread,
-                @Nullable Path recordings,
-                @Nullable Duration timeout) {
-            this(
-                    source,
-                    inputs,
-                    outputs,
-                    isolation,
-                    best,
-                    plugins,
-                    partition,
-                    engine,
-                    reread,
-                    recordings,
-                    timeout,
-                    Map.of());
-        }
-
-        /** Returns a request with default options. The partition and the engine may be empty. */
-        public static LaunchRequest of(PipelineSource source, String partition, String engine) {
-            return of(source, partition, engine, Map.of());
-        }
-
         /** Returns a request with default options and the values of parameters. */
         public static LaunchRequest of(
                 PipelineSource source,
@@ -139,9 +106,6 @@ public interface RunLauncher {
      */
     record LaunchResult(
             @Nullable RunResult last, List<String> skipped, @Nullable WorkflowDetail workflow) {
-        public LaunchResult(RunResult last, List<String> skipped) {
-            this(last, skipped, null);
-        }
 
         /** Returns the exit status of the command. */
         public int exitStatus() {
@@ -158,12 +122,7 @@ public interface RunLauncher {
      * @param set the values of parameters, each as {@code NAME=VALUE}
      */
     record StoredDagRun(
-            String dag, String partition, String engine, String herd, List<String> set) {
-
-        public StoredDagRun(String dag, String partition, String engine) {
-            this(dag, partition, engine, "", List.of());
-        }
-    }
+            String dag, String partition, String engine, String herd, List<String> set) {}
 
     /** Runs a workflow, or else the pipelines in order until one does not complete. */
     LaunchResult run(Caller caller, ObservedLaunch launch);

@@ -1,11 +1,11 @@
 package io.runink.service.plan;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors and findings of a plan. They are explained in docs/errors/change.md. */
-public enum ChangeError implements ErrorCode {
+public enum ChangeError implements DeclaredError {
     NO_ENVIRONMENT("001", ExitStatus.USAGE),
     INVALID("002", ExitStatus.BAD_INPUT),
     NAME("003", ExitStatus.BAD_INPUT),
@@ -22,26 +22,14 @@ public enum ChangeError implements ErrorCode {
     RETAINED("014", ExitStatus.FINDINGS),
     DRAFT("015", ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ChangeError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-CHANGE-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-CHANGE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -72,16 +72,6 @@ public record ProjectBundle(
             String dag,
             byte[] jar,
             String workflow) {
-        /** Creates the member for a scenario that is deployed alone. */
-        public Member(
-                String deployment,
-                String scenario,
-                String was,
-                String file,
-                String dag,
-                byte[] jar) {
-            this(deployment, scenario, was, file, dag, jar, "");
-        }
 
         public Member {
             workflow = Objects.requireNonNullElse(workflow, "");

@@ -47,10 +47,6 @@ public interface ConfigService {
         public SettingQuery {
             node = "".equals(node) ? null : node;
         }
-
-        public SettingQuery(String service) {
-            this(service, null);
-        }
     }
 
     /**
@@ -66,14 +62,6 @@ public interface ConfigService {
             node = "".equals(node) ? null : node;
             herd = "".equals(herd) ? null : herd;
         }
-
-        public ChangeSetting(String service, String setting, String value, @Nullable String node) {
-            this(service, setting, value, node, null);
-        }
-
-        public ChangeSetting(String service, String setting, String value) {
-            this(service, setting, value, null);
-        }
     }
 
     /**
@@ -84,10 +72,6 @@ public interface ConfigService {
         public ResetSetting {
             node = "".equals(node) ? null : node;
             herd = "".equals(herd) ? null : herd;
-        }
-
-        public ResetSetting(String service, String setting, @Nullable String node) {
-            this(service, setting, node, null);
         }
     }
 

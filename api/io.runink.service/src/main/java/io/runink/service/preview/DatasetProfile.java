@@ -16,10 +16,4 @@ public record DatasetProfile(
         long rows,
         long malformed,
         @JsonIgnore String dataset,
-        @JsonIgnore List<Problem> warnings) {
-
-    /** Creates a profile without warnings. */
-    public DatasetProfile(List<ColumnProfile> columns, long rows, long malformed, String dataset) {
-        this(columns, rows, malformed, dataset, List.of());
-    }
-}
+        @JsonIgnore List<Problem> warnings) {}

@@ -39,18 +39,7 @@ public interface RowScan {
             String code,
             Map<String, List<String>> options,
             boolean nested,
-            List<String> arguments) {
-        /** Creates a scan in which no row is chosen. */
-        public Scan(
-                String herd,
-                Path workspace,
-                String uri,
-                long rows,
-                String code,
-                Map<String, List<String>> options) {
-            this(herd, workspace, uri, rows, "return false;", code, options, false, List.of());
-        }
-    }
+            List<String> arguments) {}
 
     /**
      * The result of a scan.
@@ -58,12 +47,7 @@ public interface RowScan {
      * @param values the strings that the code returned
      * @param complete whether the dataset has no more rows than the scan's maximum
      */
-    record Findings(List<String> values, boolean complete) {
-
-        public Findings(List<String> values) {
-            this(values, true);
-        }
-    }
+    record Findings(List<String> values, boolean complete) {}
 
     Findings scan(Caller caller, Scan scan);
 }

@@ -1,39 +1,27 @@
 package io.runink.service.provenance;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of receipts and repeated runs; {@code docs/errors/receipt.md} explains each. */
-public enum ReceiptError implements ErrorCode {
+public enum ReceiptError implements DeclaredError {
     NOT_COMPLETED("001", ExitStatus.REFUSED),
     NO_RECEIPT("002", ExitStatus.BAD_INPUT),
     NOT_REPEATABLE("003", ExitStatus.REFUSED),
     BUILD_GONE("004", ExitStatus.REFUSED),
     NO_LINEAGE("005", ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ReceiptError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-RECEIPT-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-RECEIPT-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -41,7 +29,7 @@ public enum ReceiptError implements ErrorCode {
         return switch (this) {
             case NO_LINEAGE -> ErrorCategory.NOT_FOUND;
             case NOT_COMPLETED, NOT_REPEATABLE, BUILD_GONE -> ErrorCategory.CONFLICT;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

@@ -1,40 +1,31 @@
 package io.runink.service.refresh;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of refreshes; {@code docs/errors/refresh.md} explains each. */
-public enum RefreshError implements ErrorCode {
+public enum RefreshError implements DeclaredError {
     UNKNOWN("001"),
     /** A warning. */
     NOT_REPEATED("002"),
     NOT_ACCEPTABLE("003");
 
-    private final String number;
+    private final Declaration declaration;
 
     RefreshError(String number) {
-        this.number = number;
+        declaration =
+                new Declaration("RNK-REFRESH-" + number, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return "RNK-REFRESH-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
     public ErrorCategory category() {
-        return this == UNKNOWN ? ErrorCategory.NOT_FOUND : ErrorCode.super.category();
+        return this == UNKNOWN ? ErrorCategory.NOT_FOUND : DeclaredError.super.category();
     }
 }

@@ -64,12 +64,10 @@ public interface DagRegistry {
      * @param parameters values to bind; if empty, the placeholders of all parameters remain
      */
     record DagQuery(
-            PipelineSource source, String engine, boolean picture, Map<String, String> parameters) {
-
-        public DagQuery(PipelineSource source, String engine, boolean picture) {
-            this(source, engine, picture, Map.of());
-        }
-    }
+            PipelineSource source,
+            String engine,
+            boolean picture,
+            Map<String, String> parameters) {}
 
     record CompiledScenario(DagCompiler.Compiled compiled, List<Problem> warnings) {}
 
@@ -126,16 +124,8 @@ public interface DagRegistry {
         }
 
         public AdmissionRequest(
-                DagArchive archive,
-                Map<String, String> outputs,
-                String deployment,
-                Map<String, String> parameters) {
-            this(archive, outputs, deployment, parameters, Map.of());
-        }
-
-        public AdmissionRequest(
                 DagArchive archive, Map<String, String> outputs, String deployment) {
-            this(archive, outputs, deployment, Map.of());
+            this(archive, outputs, deployment, Map.of(), Map.of());
         }
     }
 

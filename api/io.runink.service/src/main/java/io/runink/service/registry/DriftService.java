@@ -44,20 +44,7 @@ public interface DriftService {
             @Nullable Long rows,
             boolean accept,
             boolean adopt,
-            boolean inPlace) {
-
-        public DriftRequest(
-                String herd,
-                ContractSource contract,
-                String uri,
-                String run,
-                Map<String, List<String>> options,
-                @Nullable Long rows,
-                boolean accept,
-                boolean adopt) {
-            this(herd, contract, uri, run, options, rows, accept, adopt, false);
-        }
-    }
+            boolean inPlace) {}
 
     /**
      * The drift of each source of a run.

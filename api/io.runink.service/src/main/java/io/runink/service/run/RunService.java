@@ -43,33 +43,7 @@ public interface RunService {
             int limit,
             String after,
             RunCause.@Nullable Kind trigger,
-            String user) {
-
-        /** Creates a query for any trigger and user. */
-        public RunQuery(
-                String since,
-                String herd,
-                @Nullable RunStatus status,
-                String pipeline,
-                String deployment,
-                String partition,
-                boolean hideInternal,
-                int limit,
-                String after) {
-            this(
-                    since,
-                    herd,
-                    status,
-                    pipeline,
-                    deployment,
-                    partition,
-                    hideInternal,
-                    limit,
-                    after,
-                    null,
-                    "");
-        }
-    }
+            String user) {}
 
     /**
      * A page of runs, newest first.

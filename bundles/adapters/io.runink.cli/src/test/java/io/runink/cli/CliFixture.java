@@ -88,7 +88,9 @@ public final class CliFixture extends ServiceBench {
                         new EscapingWriter(err),
                         json,
                         false,
-                        new NumberFormatter(StandardCharsets.UTF_8));
+                        new NumberFormatter(StandardCharsets.UTF_8),
+                        false,
+                        _ -> {});
         Session session =
                 new Session(
                         services.provider(),

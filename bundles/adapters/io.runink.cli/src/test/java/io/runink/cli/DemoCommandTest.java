@@ -82,7 +82,14 @@ final class DemoCommandTest {
         StringWriter text = new StringWriter();
         EscapingWriter out = new EscapingWriter(text);
         Console console =
-                new Console(out, out, false, false, new NumberFormatter(StandardCharsets.UTF_8));
+                new Console(
+                        out,
+                        out,
+                        false,
+                        false,
+                        new NumberFormatter(StandardCharsets.UTF_8),
+                        false,
+                        _ -> {});
         DemoSamples.written(console, "Valid", valid.toUri().toString());
         DemoSamples.rejected(console, "Rejected", rejected.toUri().toString());
         assertThat(text.toString())

@@ -108,7 +108,8 @@ final class DeploymentsCommandTest {
                                 null,
                                 null,
                                 List.of(),
-                                "demo");
+                                "demo",
+                                null);
         DeploymentService service = bench.services.need(DeploymentService.class);
 
         assertThat(

@@ -5,6 +5,7 @@ import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.control.error.ControlError;
+import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
 import io.runink.support.home.DagFiles;
 import io.runink.support.home.FileKind;
@@ -122,7 +123,7 @@ final class DagStore {
                 if (!sha256.isEmpty() && !sha256.equals(Sha256.hex(temporary))) {
                     return false;
                 }
-                Files.move(temporary, kept, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(temporary, kept);
                 return true;
             } finally {
                 Files.deleteIfExists(temporary);

@@ -1,11 +1,11 @@
 package io.runink.notify;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for receivers and alert delivery. */
-public enum NotifyError implements ErrorCode {
+public enum NotifyError implements DeclaredError {
     UNKNOWN_CHANNEL("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     UNKNOWN_SETTING("002", ErrorType.USER, ExitStatus.BAD_INPUT),
     MISSING_SETTING("003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -13,28 +13,14 @@ public enum NotifyError implements ErrorCode {
     NO_SECRET("005", ErrorType.USER, ExitStatus.BAD_INPUT),
     NOT_DELIVERED("006", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     NotifyError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-NOTIFY-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-NOTIFY-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.plan;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for planning, documented in {@code docs/errors/plan.md}. */
-public enum PlanError implements ErrorCode {
+public enum PlanError implements DeclaredError {
     /** No installed connector supports the scheme in the required direction. */
     NO_CONNECTOR("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** No installed check implements the rule kind. */
@@ -33,28 +33,14 @@ public enum PlanError implements ErrorCode {
     /** The sources of a group cannot share a slice. */
     SOURCE_GROUP("022", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     PlanError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-PLAN-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-PLAN-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

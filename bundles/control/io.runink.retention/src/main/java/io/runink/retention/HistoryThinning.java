@@ -16,6 +16,7 @@ import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunKind;
 import io.runink.service.run.RunPurpose;
+import io.runink.support.AtomicFiles;
 import io.runink.support.run.KeyTracking;
 import io.runink.support.run.RunAttributes;
 import java.io.BufferedOutputStream;
@@ -28,7 +29,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -216,7 +216,7 @@ record HistoryThinning(HomeFiles files, IndexedCatalog catalog, HomeReplica repl
             if (Files.size(temporary) == 0) {
                 Files.delete(file);
             } else {
-                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(temporary, file);
             }
             directory.force(true);
             return file;

@@ -1,11 +1,11 @@
 package io.runink.schedule;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Reasons why a plan cannot be placed. Explained in {@code docs/errors/schedule.md}. */
-public enum ScheduleError implements ErrorCode {
+public enum ScheduleError implements DeclaredError {
     /** The herd's running runs leave too little of its quota. */
     QUOTA_IN_USE("001"),
     /** Running runs leave too little capacity on every agent. */
@@ -15,24 +15,15 @@ public enum ScheduleError implements ErrorCode {
     /** There is no agent at all. */
     NO_AGENT("004");
 
-    private final String number;
+    private final Declaration declaration;
 
     ScheduleError(String number) {
-        this.number = number;
+        declaration =
+                new Declaration("RNK-SCHEDULE-" + number, ErrorType.RESOURCES, ExitStatus.REFUSED);
     }
 
     @Override
-    public String code() {
-        return "RNK-SCHEDULE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.RESOURCES;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.REFUSED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

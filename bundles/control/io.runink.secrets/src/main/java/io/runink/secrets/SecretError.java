@@ -1,11 +1,11 @@
 package io.runink.secrets;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the vault, explained in {@code docs/errors/secret.md}. */
-public enum SecretError implements ErrorCode {
+public enum SecretError implements DeclaredError {
     /** The master key file does not exist or cannot be created. */
     NO_MASTER_KEY("001", ErrorType.RESOURCES, ExitStatus.REFUSED),
     /** The master key file is accessible to users other than its owner. */
@@ -27,28 +27,14 @@ public enum SecretError implements ErrorCode {
     /** The operation requires the master key, which this worker does not have. */
     ON_WORKER("010", ErrorType.USER, ExitStatus.REFUSED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     SecretError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-SECRET-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-SECRET-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.signin;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for sign-in, explained in {@code docs/errors/signin.md}. */
-public enum SignInError implements ErrorCode {
+public enum SignInError implements DeclaredError {
     NO_PROVIDER("001", ErrorType.USER, ExitStatus.REFUSED),
     BAD_SETTING("002", ErrorType.USER, ExitStatus.BAD_INPUT),
     PROVIDER_AWAY("003", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),
@@ -25,28 +25,14 @@ public enum SignInError implements ErrorCode {
     OTHER_SITE("017", ErrorType.USER, ExitStatus.REFUSED),
     UNKNOWN_PAGE("018", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     SignInError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-SIGNIN-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-SIGNIN-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

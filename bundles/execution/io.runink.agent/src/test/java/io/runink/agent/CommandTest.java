@@ -2,7 +2,7 @@ package io.runink.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.agent.log.StoredOutput;
+import io.runink.agent.log.OutputText;
 import io.runink.agent.output.StagedFiles;
 import io.runink.agent.slice.ScriptedSlice;
 import io.runink.api.error.ExitStatus;
@@ -79,7 +79,7 @@ final class CommandTest {
                             .isEqualTo("command of step 'sink' exited with status 3");
                 });
         assertThat(folder.resolve("new")).doesNotExist();
-        assertThat(StoredOutput.text(folder.resolve("home"), report.run()))
+        assertThat(OutputText.of(folder.resolve("home"), report.run()))
                 .isEqualTo("sink: because\n");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.agent.egress.EgressProxy;
 import io.runink.agent.grant.Grants;
+import io.runink.agent.grant.PlainGrants;
 import io.runink.agent.slice.ScriptedSlice;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.dag.Authority;
@@ -56,7 +57,7 @@ final class SecretsTest {
             Assignment assignment =
                     bench.assignment(ScriptedSlice.Script.WORK, ScriptedSlice.Script.WORK);
             DagArchive archive = new DagArchive(dag, "sha256:00", bench.archive().jar());
-            return Grants.open(
+            return PlainGrants.open(
                     assignment, archive, secrets, new EgressProxy(), folder.resolve("home"));
         }
     }

@@ -1,11 +1,11 @@
 package io.runink.exchange;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for invalid data on an edge. */
-public enum ExchangeError implements ErrorCode {
+public enum ExchangeError implements DeclaredError {
     /** A message exceeds the size limit. */
     MESSAGE_TOO_LARGE("RNK-EXCHANGE-001"),
     /** The data is not a valid batch of the edge's schema. */
@@ -13,24 +13,14 @@ public enum ExchangeError implements ErrorCode {
     /** The columns do not match the edge's schema. */
     COLUMNS_UNFIT("RNK-EXCHANGE-003");
 
-    private final String code;
+    private final Declaration declaration;
 
     ExchangeError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.INTERNAL, ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.INTERNAL;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

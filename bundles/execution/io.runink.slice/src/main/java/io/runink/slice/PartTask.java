@@ -131,7 +131,8 @@ final class PartTask {
                                 plugins,
                                 exchange,
                                 allocator,
-                                slice));
+                                slice,
+                                null));
         SliceRun run = new SliceRun(pipeline);
         SliceMessage prepared;
         try {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ final class RemoteSinksTest {
 
     private static final Map<String, String> URIS = Map.of("a", "log://h/a", "b", "log://h/b");
 
-    private RemoteSinks sinks = new RemoteSinks(URIS);
+    private RemoteSinks sinks = new RemoteSinks(URIS, Set.of(), false);
     private final Map<String, OtherSink> others = new HashMap<>();
     private final Map<String, Stage> stages = new HashMap<>();
     private final List<String> log = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.runink.audit;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
@@ -8,7 +8,7 @@ import io.runink.api.error.ExitStatus;
  * Error codes for failed audits and, from 101, for audit findings. Explained in {@code
  * docs/errors/audit.md}.
  */
-public enum AuditError implements ErrorCode {
+public enum AuditError implements DeclaredError {
     /** The data file is missing or unreadable. */
     GOLDEN_MISSING("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** The scenario has several sources, and the data file does not identify one. */
@@ -39,28 +39,14 @@ public enum AuditError implements ErrorCode {
     /** A Python function raised an exception, and the data has no labels. */
     FUNCTION_RAISED("109", ErrorType.USER, ExitStatus.FINDINGS);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     AuditError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-AUDIT-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-AUDIT-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -15,6 +15,7 @@ import io.runink.json.Json;
 import io.runink.service.InputFile;
 import io.runink.service.ServiceError;
 import io.runink.service.access.SecretService;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.herd.HerdService;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
 import io.runink.service.preview.PipelineGenerator.MissingHerd;
@@ -214,7 +215,7 @@ final class DbtWorkspace {
         grant("commands", herd.commands(), List.of(PROGRAM), lines);
         grant("runtimes", herd.runtimes(), List.of(RUNTIME), lines);
         grant("hosts", herd.hosts(), hosts, lines);
-        String name = "herd/" + herd.name() + ".herd";
+        String name = HerdNames.file(herd.name());
         Path file = root.resolve(name);
         if (created.contains(shown(name))) {
             // The grants replace the commented example.

@@ -243,4 +243,12 @@ final class DbtTaskTest {
         assertThat(workspace.problems("s.dsl", "K.java"))
                 .anyMatch(it -> it.contains("is not a dataset"));
     }
+
+    @Test
+    void withoutThisModuleTheTaskDoesNotCompile() throws IOException {
+        workspace.withoutTools();
+
+        assertThat(problems())
+                .contains("cannot be checked, because the module for 'dbt' did not start");
+    }
 }

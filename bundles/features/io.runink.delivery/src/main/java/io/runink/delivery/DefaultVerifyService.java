@@ -190,7 +190,7 @@ public final class DefaultVerifyService implements VerifyService {
             Map<String, String> values = parameters(archive, request);
             registry.admit(
                     context.caller(),
-                    new DagRegistry.AdmissionRequest(archive, Map.of(), "", values));
+                    new DagRegistry.AdmissionRequest(archive, Map.of(), "", values, Map.of()));
             runs.add(
                     RunRequest.builder(archive, context.workspace().root())
                             .parameters(values)

@@ -130,6 +130,7 @@ final class ContractDriftTest {
                                 Map.of(),
                                 null,
                                 false,
+                                false,
                                 false));
         return arrivals.getLast();
     }
@@ -176,7 +177,7 @@ final class ContractDriftTest {
                 .drift(
                         bench.user("bob"),
                         new DriftService.DriftRequest(
-                                "", person, "in.csv", "", Map.of(), null, true, false));
+                                "", person, "in.csv", "", Map.of(), null, true, false, false));
 
         assertThat(bench.home.resolve("profiles/person.json")).exists();
         assertThat(bench.decisions()).containsExactly("bob run.start true");

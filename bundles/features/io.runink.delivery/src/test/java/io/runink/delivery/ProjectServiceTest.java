@@ -183,7 +183,8 @@ final class ProjectServiceTest {
                                         "Readings",
                                         sales.file(),
                                         sales.dag(),
-                                        sales.jar())),
+                                        sales.jar(),
+                                        "")),
                         false);
 
         assertThat(renamed.removed()).containsExactly("readings");
@@ -406,7 +407,8 @@ final class ProjectServiceTest {
                 "",
                 scenario + ".dsl",
                 "sha256:" + Sha256.hex(scenario + version),
-                scenario.getBytes(StandardCharsets.UTF_8));
+                scenario.getBytes(StandardCharsets.UTF_8),
+                "");
     }
 
     /** Ends the process before a read or a command, or after a command has taken effect. */

@@ -74,6 +74,10 @@ public final class Workspace {
         return this;
     }
 
+    public void withoutTools() {
+        tools = List.of();
+    }
+
     /** Analyzes queries with DuckDB in this process. */
     Workspace analyzing() {
         analyzer = query -> Optional.of(AnalyzerMain.analyze(query));

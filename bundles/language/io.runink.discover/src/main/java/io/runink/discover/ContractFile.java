@@ -1,5 +1,6 @@
 package io.runink.discover;
 
+import io.runink.support.JavaText;
 import java.util.Collection;
 import java.util.List;
 
@@ -32,7 +33,7 @@ final class ContractFile {
                 .append("\n\n");
         parts.forEach(it -> java.append(it).append('\n'));
         java.append("@Contract(id = ")
-                .append(JavaNames.literal(JavaNames.id(name, "data")))
+                .append(JavaText.literal(JavaNames.id(name, "data")))
                 .append(", version = \"1.0.0\")\n");
         marks.forEach(it -> java.append(it).append('\n'));
         return java.append("record ")

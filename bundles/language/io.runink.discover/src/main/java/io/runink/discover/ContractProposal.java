@@ -6,6 +6,7 @@ import io.runink.api.discover.ColumnProfile.Frequent;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Dataset;
 import io.runink.api.discover.Discovery.Proposal;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -206,7 +207,7 @@ final class ContractProposal {
         if (type.missing().stream().anyMatch(it -> !it.isBlank())) {
             String markers =
                     type.missing().stream()
-                            .map(JavaNames::literal)
+                            .map(JavaText::literal)
                             .collect(Collectors.joining(", "));
             doubts.add(path, "has " + markers + " among its values, which @Missing reads as null");
         }
@@ -322,7 +323,7 @@ final class ContractProposal {
                     "always one of "
                             + column.frequent().stream()
                                     .map(Frequent::text)
-                                    .map(JavaNames::literal)
+                                    .map(JavaText::literal)
                                     .collect(Collectors.joining(", "))
                             + ": add @OneOf({…}) to enforce this");
         } else if (type.endsWith("Long")

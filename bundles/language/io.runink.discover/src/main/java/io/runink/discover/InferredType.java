@@ -17,6 +17,7 @@ import static io.runink.api.discover.ColumnProfile.Form.WHOLE;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.ColumnProfile.Form;
 import io.runink.api.discover.ColumnProfile.Frequent;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -165,7 +166,7 @@ record InferredType(String java, int precision, int scale, List<String> missing,
     String annotated() {
         String markers =
                 missing.stream()
-                        .map(JavaNames::literal)
+                        .map(JavaText::literal)
                         .collect(Collectors.joining(", ", "@Missing({", "}) "));
         return (missing.isEmpty() ? "" : markers)
                 + (precision == 0

@@ -1,6 +1,6 @@
 package io.runink.discover;
 
-import java.text.Normalizer;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,28 +54,9 @@ final class JavaNames {
         return name.replaceAll("[ _-]", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the default column name for a component, such as {@code booked_at}. */
-    static String column(String component) {
-        return component
-                .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
-                .toLowerCase(Locale.ROOT);
-    }
-
     /** Returns whether the name is valid for a contract column. */
     static boolean validColumn(String name) {
         return COLUMN.matcher(name).matches();
-    }
-
-    /** Splits a name into lowercase ASCII words. */
-    private static List<String> words(String name) {
-        String latin =
-                Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD)
-                        .replaceAll("\\p{M}", "");
-        String parted =
-                latin.replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", " ")
-                        .replaceAll("[^A-Za-z0-9]+", " ")
-                        .strip();
-        return parted.isEmpty() ? List.of() : List.of(parted.toLowerCase(Locale.ROOT).split(" "));
     }
 
     /**
@@ -85,14 +66,14 @@ final class JavaNames {
      * @param taken a test for whether a name is already in use
      */
     static String component(String name, String other, Predicate<String> taken) {
-        List<String> words = new ArrayList<>(words(name));
+        List<String> words = new ArrayList<>(JavaText.words(name));
         if (words.isEmpty() || !Character.isLetter(words.getFirst().charAt(0))) {
             words.addFirst(other);
         }
         StringBuilder made = new StringBuilder(words.getFirst());
-        words.stream().skip(1).forEach(it -> made.append(capital(it)));
+        words.stream().skip(1).forEach(it -> made.append(JavaText.capital(it)));
         made.setLength(Math.min(made.length(), LENGTH_MAX));
-        while (column(made.toString()).length() > COLUMN_MAX) {
+        while (JavaText.column(made.toString()).length() > COLUMN_MAX) {
             made.setLength(made.length() - 1);
         }
         String first = made.toString();
@@ -131,12 +112,12 @@ final class JavaNames {
             boolean same = fold(component).equals(fold(name));
             // The suffix that avoids a Java keyword must not become part of the column's name.
             boolean reserved = fold(component).equals(fold(name) + "value");
-            String given = reserved ? column(component.replaceFirst("Value$", "")) : name;
-            String annotation = same ? "" : "@Name(" + literal(given) + ")";
-            String column = !same && validColumn(given) ? given : column(component);
+            String given = reserved ? JavaText.column(component.replaceFirst("Value$", "")) : name;
+            String annotation = same ? "" : "@Name(" + JavaText.literal(given) + ")";
+            String column = !same && validColumn(given) ? given : JavaText.column(component);
             if (alike.getOrDefault(fold(name), 0L) > 1 || (!same && taken.contains(fold(name)))) {
-                annotation = "@Name(source = " + literal(name) + ")";
-                column = column(component);
+                annotation = "@Name(source = " + JavaText.literal(name) + ")";
+                column = JavaText.column(component);
             }
             all.add(new Component(component, annotation, column));
         }
@@ -146,7 +127,7 @@ final class JavaNames {
     /** Returns a record name, such as {@code OrderLines} for {@code order-lines}. */
     static String type(String name, String other) {
         StringBuilder made = new StringBuilder();
-        words(name).forEach(it -> made.append(capital(it)));
+        JavaText.words(name).forEach(it -> made.append(JavaText.capital(it)));
         if (made.isEmpty() || !Character.isLetter(made.charAt(0))) {
             made.insert(0, other);
         }
@@ -156,36 +137,9 @@ final class JavaNames {
 
     /** Returns a contract ID, such as {@code order-lines}. */
     static String id(String name, String other) {
-        String id = String.join("-", words(name));
+        String id = String.join("-", JavaText.words(name));
         id = id.substring(0, Math.min(id.length(), ID_MAX));
         return (id.isEmpty() || !Character.isLetter(id.charAt(0)) ? other + "-" + id : id)
                 .replaceFirst("-$", "");
-    }
-
-    private static String capital(String word) {
-        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
-    }
-
-    /**
-     * Returns a Java string literal. Everything except letters, digits and printable ASCII is
-     * escaped.
-     */
-    static String literal(String text) {
-        StringBuilder literal = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                literal.append('\\').append(c);
-            } else if (Character.isLetterOrDigit(c) || (c >= ' ' && c < 0x7F)) {
-                literal.append(c);
-            } else {
-                // Use octal: Java would translate a Unicode escape for a line feed before lexing.
-                literal.append(
-                        c < ' '
-                                ? String.format("\\%03o", (int) c)
-                                : String.format("\\u%04x", (int) c));
-            }
-        }
-        return literal.append('"').toString();
     }
 }

@@ -1,5 +1,7 @@
 package io.runink.discover;
 
+import io.runink.support.JavaText;
+
 /** The mask that is proposed for a personal column. */
 enum ProposedMask {
     NONE,
@@ -34,7 +36,7 @@ enum ProposedMask {
                     case NONE -> "";
                     case PSEUDONYM ->
                             " @Mask(value = Masking.PSEUDONYM, key = %s)"
-                                    .formatted(JavaNames.literal(secret));
+                                    .formatted(JavaText.literal(secret));
                     case YEAR -> " @Mask(value = Masking.GENERALIZE, to = \"year\")";
                     case NULL -> " @Mask(Masking.NULL)";
                 };

@@ -6,6 +6,7 @@ import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Proposal;
 import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.discover.Discovery.Schema;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +130,7 @@ final class SchemaProposal {
 
     /** Returns whether a component is in use, or would take the name of another column. */
     private boolean taken(String component, DeclaredColumn column) {
-        String name = JavaNames.column(component);
+        String name = JavaText.column(component);
         return components.containsValue(component)
                 || (!JavaNames.validColumn(column.name()) && names.contains(name));
     }
@@ -154,7 +155,7 @@ final class SchemaProposal {
     private String name(DeclaredColumn column) {
         return JavaNames.validColumn(column.name())
                 ? column.name()
-                : JavaNames.column(components.getOrDefault(column.name(), ""));
+                : JavaText.column(components.getOrDefault(column.name(), ""));
     }
 
     private String line(DeclaredColumn column, String component) {
@@ -162,11 +163,11 @@ final class SchemaProposal {
         // A replica's table is created with the exact name.
         boolean found =
                 JavaNames.validColumn(column.name())
-                        ? column.name().equals(JavaNames.column(component))
+                        ? column.name().equals(JavaText.column(component))
                         : !schema.replica()
                                 && JavaNames.fold(column.name()).equals(JavaNames.fold(component));
         if (!found) {
-            marks.add("@Name(" + JavaNames.literal(column.name()) + ")");
+            marks.add("@Name(" + JavaText.literal(column.name()) + ")");
         }
         DataType element = column.type().element();
         boolean array = element != null && column.nativeType().endsWith("[]");
@@ -198,7 +199,7 @@ final class SchemaProposal {
     }
 
     private static String list(List<String> texts) {
-        return texts.stream().map(JavaNames::literal).collect(Collectors.joining(", ", "{", "}"));
+        return texts.stream().map(JavaText::literal).collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** Returns the Java type of a scalar, with its required annotation. */

@@ -1,11 +1,11 @@
 package io.runink.trigger;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in triggers. Explained in {@code docs/errors/trigger.md}. */
-public enum TriggerError implements ErrorCode {
+public enum TriggerError implements DeclaredError {
     /** The schedule is neither {@code every …} nor a five-field cron expression. */
     BAD_SCHEDULE("001"),
     /** The date does not exist. */
@@ -21,24 +21,15 @@ public enum TriggerError implements ErrorCode {
     /** A continuous trigger has an invalid interval, or is combined with another. */
     BAD_CONTINUOUS("008");
 
-    private final String number;
+    private final Declaration declaration;
 
     TriggerError(String number) {
-        this.number = number;
+        declaration =
+                new Declaration("RNK-TRIGGER-" + number, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return "RNK-TRIGGER-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

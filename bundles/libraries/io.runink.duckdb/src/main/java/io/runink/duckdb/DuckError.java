@@ -1,12 +1,12 @@
 package io.runink.duckdb;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 
 /** Error codes for DuckDB, documented in {@code docs/errors/duckdb.md}. */
-public enum DuckError implements ErrorCode {
+public enum DuckError implements DeclaredError {
     /** The native library is missing next to the module's jar, or is for another platform. */
     LIBRARY("RNK-DUCKDB-001", ErrorType.EXTERNAL, ExitStatus.REFUSED),
     /** The SQL is invalid, is not a single SELECT, or accesses something forbidden. */
@@ -20,29 +20,15 @@ public enum DuckError implements ErrorCode {
     /** Any other failure. */
     FAILED("RNK-DUCKDB-005", ErrorType.INTERNAL, ExitStatus.RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     DuckError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     /** Creates an exception with a message and this code's standard remedy. */

@@ -1,11 +1,11 @@
 package io.runink.posix;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for system calls, documented in {@code docs/errors/posix.md}. */
-public enum PosixError implements ErrorCode {
+public enum PosixError implements DeclaredError {
     /** The platform is not Linux with glibc 2.34 or later on x86-64 or aarch64. */
     PLATFORM("RNK-POSIX-001", ErrorType.USER, ExitStatus.REFUSED),
     /** A call failed for lack of descriptors, memory or processes. */
@@ -29,28 +29,14 @@ public enum PosixError implements ErrorCode {
     /** Memory shared by another process does not meet the requirements. */
     UNFIT_MEMORY("RNK-POSIX-011", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     PosixError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -8,6 +8,8 @@ import java.util.SplittableRandom;
  * A hash index over a {@link RowBuffer}, with linear probing. Rows with equal keys are chained in
  * insertion order, and rows can be marked as matched. The buffer must not change afterward. The
  * join of release 1.0 and other plugins use it.
+ *
+ * <p>Only the join step of version 1.0.0 uses it, whose build a home may still store.
  */
 public final class RowTable {
 

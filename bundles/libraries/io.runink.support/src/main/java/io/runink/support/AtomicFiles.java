@@ -26,7 +26,7 @@ public final class AtomicFiles {
             throws IOException {
         Path temporary = temporary(file);
         stage(temporary, bytes, attributes);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        rename(temporary, file);
         try (FileChannel directory = FileChannel.open(file.resolveSibling("."))) {
             directory.force(true);
         }
@@ -42,7 +42,30 @@ public final class AtomicFiles {
 
     /** Replaces a file without waiting for the disk. A power failure can leave it incomplete. */
     public static void writeUnsynced(Path file, byte[] bytes) throws IOException {
-        Files.move(Files.write(temporary(file), bytes), file, StandardCopyOption.ATOMIC_MOVE);
+        rename(Files.write(temporary(file), bytes), file);
+    }
+
+    /** Writes the temporary file of {@link #replace}. */
+    public interface Content {
+        void writeTo(Path temporary) throws IOException;
+    }
+
+    /** Replaces a file through a temporary one of the caller's choice, which never remains. */
+    public static void replace(Path file, Path temporary, Content content) throws IOException {
+        try {
+            content.writeTo(temporary);
+            rename(temporary, file);
+        } catch (IOException | RuntimeException e) {
+            // If this fails too, the first failure is the one to report.
+            boolean _ = temporary.toFile().delete();
+            throw e;
+        }
+    }
+
+    /** Renames a complete file over another one. */
+    public static void rename(Path staged, Path file) throws IOException {
+        Files.move(
+                staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Writes and syncs a temporary file that the caller renames later. */

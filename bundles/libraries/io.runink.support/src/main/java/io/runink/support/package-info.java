@@ -1,6 +1,6 @@
 /** Atomic file writes, SHA-256 digests and TLS trust, for the kernel process and slices. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.support;
 

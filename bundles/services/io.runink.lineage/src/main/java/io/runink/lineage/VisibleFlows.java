@@ -61,7 +61,7 @@ record VisibleFlows(ServiceContext context, Supplier<LineageIndex> index) {
     /** Returns the latest DAG of each pipeline that has not run, by herd and name. */
     private Map<List<String>, Path> recorded(Set<List<String>> ran) {
         context.files().require(FileKind.DAGS);
-        DagStore store = new DagStore(context.kernel().home());
+        DagStore store = context.dags();
         Map<List<String>, Path> latest = new HashMap<>();
         Map<List<String>, FileTime> times = new HashMap<>();
         context.barn()

@@ -117,7 +117,7 @@ public final class DefaultHerdService implements HerdService {
         if (herd == null) {
             throw unknown(request.herd(), "see 'runi herd list'");
         }
-        String name = HerdFiles.path(herd.name());
+        String name = HerdNames.file(herd.name());
         Path file = caller.workspace().root().resolve(name);
         boolean missing = Files.notExists(file);
         if (missing) {
@@ -229,18 +229,8 @@ public final class DefaultHerdService implements HerdService {
     }
 
     @Override
-    public List<String> environments(Caller caller) {
-        return workspace(caller).names();
-    }
-
-    @Override
     public EnvironmentFile environment(Caller caller, EnvironmentName request) {
         return workspace(caller).read(request.name());
-    }
-
-    @Override
-    public Herd define(Caller caller, EnvironmentFile file) {
-        return workspace(caller).herd(file).in(file.environment());
     }
 
     @Override

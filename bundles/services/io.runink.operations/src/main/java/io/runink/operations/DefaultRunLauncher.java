@@ -14,6 +14,7 @@ import io.runink.service.run.RunResult;
 import io.runink.service.run.SubmittedRun;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
+import java.util.List;
 import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -44,7 +45,7 @@ public final class DefaultRunLauncher implements RunLauncher {
     @Override
     public RunResult runSample(Caller caller, SampleRun request) {
         caller.workspace().requireLocal("a path");
-        return stored(caller, new StoredDagRun(request.dag(), "", ""))
+        return stored(caller, new StoredDagRun(request.dag(), "", "", "", List.of()))
                 .runSample(request.directory());
     }
 

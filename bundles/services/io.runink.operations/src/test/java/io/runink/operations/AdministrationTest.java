@@ -87,7 +87,7 @@ final class AdministrationTest {
     }
 
     private static PutEngine engine(@Nullable Path software) {
-        return new PutEngine("big", "local:2", "/staging", software, "", 0);
+        return new PutEngine("big", "local:2", "/staging", software, "", 0, null);
     }
 
     @Test
@@ -118,7 +118,7 @@ final class AdministrationTest {
                         () ->
                                 bench.services
                                         .need(ClusterAdmin.class)
-                                        .backup(admin, new BackupFile(root)),
+                                        .backup(admin, new BackupFile(root, false, false)),
                         () ->
                                 bench.services
                                         .need(HerdService.class)
@@ -197,11 +197,17 @@ final class AdministrationTest {
                         () ->
                                 bench.services
                                         .need(DecisionLogService.class)
-                                        .list(guest, new DecisionQuery("", "", null, null)),
+                                        .list(
+                                                guest,
+                                                new DecisionQuery(
+                                                        "", "", null, null, "", false, false)),
                         () ->
                                 bench.services
                                         .need(ConfigService.class)
-                                        .set(guest, new ChangeSetting("csv", "batch-rows", "1")),
+                                        .set(
+                                                guest,
+                                                new ChangeSetting(
+                                                        "csv", "batch-rows", "1", null, null)),
                         () ->
                                 bench.services
                                         .need(PluginService.class)

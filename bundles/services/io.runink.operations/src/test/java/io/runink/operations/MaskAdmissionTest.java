@@ -86,7 +86,8 @@ final class MaskAdmissionTest {
         approved = 0;
 
         assertThatThrownBy(() ->
-                        launcher.submitStored(remote, new StoredDagRun(Samples.DIGEST, "", "")))
+                        launcher.submitStored(
+                                remote, new StoredDagRun(Samples.DIGEST, "", "", "", List.of())))
                 .hasMessageStartingWith("RNK-CLI-037");
         assertThatThrownBy(() -> launcher.submit(bench.caller(), request(List.of())))
                 .hasMessageStartingWith("RNK-CLI-037");
@@ -147,7 +148,8 @@ final class MaskAdmissionTest {
                         null,
                         null,
                         List.of(),
-                        "");
+                        "",
+                        null);
 
         assertThatThrownBy(
                         () -> bench.services.need(DeploymentService.class).deploy(remote, request))
@@ -171,7 +173,7 @@ final class MaskAdmissionTest {
                                 bench.caller(),
                                 new ManualRun("", "daily", "", List.of("country=FR"))))
                 .hasMessageStartingWith("RNK-CLI-037");
-        service.run(bench.caller(), new ManualRun("", "daily", ""));
+        service.run(bench.caller(), new ManualRun("", "daily", "", List.of()));
 
         assertThat(admissions)
                 .extracting(AdmissionRequest::parameters)
@@ -181,7 +183,8 @@ final class MaskAdmissionTest {
 
     @Test
     void aMissingDagIsReportedWithoutCommandLineOptions() {
-        assertThatThrownBy(() -> launcher.submitStored(remote, new StoredDagRun("", "", "")))
+        assertThatThrownBy(() ->
+                        launcher.submitStored(remote, new StoredDagRun("", "", "", "", List.of())))
                 .hasMessageStartingWith("RNK-CLI-002")
                 .hasMessageContaining("'dag'")
                 .hasMessageNotContaining("--");
@@ -220,7 +223,8 @@ final class MaskAdmissionTest {
                 "",
                 RereadOptions.NONE,
                 null,
-                null);
+                null,
+                Map.of());
     }
 
     /** Resolves every source to the sample DAG, and records the admissions. */

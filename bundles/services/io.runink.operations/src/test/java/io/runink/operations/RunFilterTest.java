@@ -85,12 +85,35 @@ final class RunFilterTest {
     private List<String> matching(
             @Nullable RunStatus status, String pipeline, String deployment, String partition) {
         return ids(
-                list(new RunQuery("", "", status, pipeline, deployment, partition, false, 0, "")));
+                list(
+                        new RunQuery(
+                                "",
+                                "",
+                                status,
+                                pipeline,
+                                deployment,
+                                partition,
+                                false,
+                                0,
+                                "",
+                                null,
+                                "")));
     }
 
     private RunList failed(String since, boolean hideInternal, int limit, String after) {
         return list(
-                new RunQuery(since, "", RunStatus.FAILED, "", "", "", hideInternal, limit, after));
+                new RunQuery(
+                        since,
+                        "",
+                        RunStatus.FAILED,
+                        "",
+                        "",
+                        "",
+                        hideInternal,
+                        limit,
+                        after,
+                        null,
+                        ""));
     }
 
     private static List<String> ids(RunList list) {

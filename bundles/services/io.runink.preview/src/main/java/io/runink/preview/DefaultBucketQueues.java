@@ -22,6 +22,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.dataset.AdHocPipeline;
 import io.runink.servicekit.file.AtomicFile;
 import io.runink.servicekit.file.TemporaryFolder;
+import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,7 +30,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Comparator;
@@ -113,7 +113,7 @@ public final class DefaultBucketQueues implements BucketQueues {
             if (Files.notExists(stored)) {
                 channel.force(true);
                 Ownership.createDirectories(stored.resolveSibling(""));
-                Files.move(copy, stored, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(copy, stored);
                 Ownership.inherit(stored);
             }
             return stored;

@@ -127,7 +127,7 @@ public record InternalPipeline(
                     new RunRequest(archive, Map.of(), Map.of(), null, true, false, null, folder));
         } finally {
             // The pipeline must not be run again without an approval.
-            context.files().delete(new DagStore(context.kernel().home()).jar(archive.digest()));
+            context.files().delete(context.dags().jar(archive.digest()));
         }
     }
 }

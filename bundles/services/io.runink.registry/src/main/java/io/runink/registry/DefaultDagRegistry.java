@@ -12,7 +12,6 @@ import io.runink.api.run.RunOrigin;
 import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
 import io.runink.registry.dag.DagRecorder;
-import io.runink.registry.dag.DagUploads;
 import io.runink.registry.dag.Overrides;
 import io.runink.registry.dag.Pipelines;
 import io.runink.registry.explain.DagExplainer;
@@ -85,7 +84,7 @@ public final class DefaultDagRegistry implements DagRegistry {
 
     @Override
     public RecordedDag upload(Caller caller, DagUpload request) {
-        return DagUploads.record(context(caller), comparer, events, request);
+        return DagRecorder.upload(context(caller), comparer, events, request);
     }
 
     @Override
@@ -165,6 +164,6 @@ public final class DefaultDagRegistry implements DagRegistry {
     public Picture draw(Caller caller, PipelineSource request) {
         return new Picture(
                 Objects.requireNonNull(
-                        describe(caller, new DagQuery(request, "", true)).picture()));
+                        describe(caller, new DagQuery(request, "", true, Map.of())).picture()));
     }
 }

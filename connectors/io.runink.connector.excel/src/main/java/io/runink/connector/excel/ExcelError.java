@@ -1,13 +1,13 @@
 package io.runink.connector.excel;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 import java.io.UncheckedIOException;
 
 /** Errors in reading a workbook. See {@code docs/errors/excel.md}. */
-enum ExcelError implements ErrorCode {
+enum ExcelError implements DeclaredError {
     /** The file is not a readable workbook. */
     NO_WORKBOOK("RNK-EXCEL-001"),
     NO_SHEET("RNK-EXCEL-002"),
@@ -23,10 +23,15 @@ enum ExcelError implements ErrorCode {
     /** A warning: the sheet that is read by default is hidden. */
     HIDDEN_SHEET("RNK-EXCEL-008");
 
-    private final String code;
+    private final Declaration declaration;
 
     ExcelError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
+    }
+
+    @Override
+    public Declaration declaration() {
+        return declaration;
     }
 
     static RuninkException tooLarge(String problem) {
@@ -52,20 +57,5 @@ enum ExcelError implements ErrorCode {
             }
         }
         return damaged(problem);
-    }
-
-    @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.connector.file;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors that affect a whole file. Errors in a single row produce a rejected row instead. */
-public enum FileError implements ErrorCode {
+public enum FileError implements DeclaredError {
     /** A CSV file whose header cannot be read. */
     HEADER_UNREADABLE("RNK-CONNECTOR-001"),
     /** A setting that is not a number in the permitted range. */
@@ -17,24 +17,14 @@ public enum FileError implements ErrorCode {
     /** A CSV file whose first line could be a header or a row. */
     HEADER_AMBIGUOUS("RNK-CONNECTOR-005");
 
-    private final String code;
+    private final Declaration declaration;
 
     FileError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -16,12 +16,10 @@ import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.connector.TwoPhaseWriter;
-import io.runink.spi.contract.Lexemes;
 import io.runink.spi.contract.NestedTypes;
-import io.runink.spi.contract.TextColumn;
-import io.runink.spi.contract.TypedColumns;
 import io.runink.spi.secret.Secrets;
 import io.runink.tck.ConnectorSuite;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,7 +31,6 @@ import java.util.stream.Collectors;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.FieldVector;
-import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.jspecify.annotations.Nullable;
 
@@ -198,19 +195,7 @@ final class Lake {
 
     private static FieldVector column(
             Field field, int place, List<List<@Nullable String>> rows, BufferAllocator allocator) {
-        FieldVector typed = TypedColumns.field(field.name(), field.type()).createVector(allocator);
-        try (VarCharVector lexical = new VarCharVector(field.name(), allocator)) {
-            for (int row = 0; row < rows.size(); row++) {
-                String value = rows.get(row).get(place);
-                if (value != null) {
-                    lexical.setSafe(row, value.getBytes(UTF_8));
-                }
-            }
-            lexical.setValueCount(rows.size());
-            TextColumn text = new TextColumn();
-            text.load(lexical, rows.size());
-            TypedColumns.cast(text, Lexemes.of(field.type()), typed);
-        }
+        FieldVector typed = TypedRows.column(field, place, rows, allocator);
         if (!field.type().nested()) {
             return typed;
         }

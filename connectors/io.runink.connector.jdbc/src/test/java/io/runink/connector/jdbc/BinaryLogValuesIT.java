@@ -2,6 +2,7 @@ package io.runink.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.tck.sharing.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -14,6 +14,7 @@ import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.group.SourceGroup;
+import io.runink.tck.sharing.Rows;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -13,6 +13,7 @@ import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.SourceReader;
+import io.runink.tck.sharing.Rows;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -14,6 +14,7 @@ import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.tck.RandomRows;
+import io.runink.tck.sharing.TypedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,8 +157,8 @@ final class JdbcSinkIT {
                                 ? value.replace(' ', 'T') + "Z"
                                 : value);
             }
-            List<List<@Nullable String>> wanted = Datasets.normal(contract, rows);
-            List<List<@Nullable String>> found = Datasets.normal(contract, back);
+            List<List<@Nullable String>> wanted = TypedRows.normal(contract, rows);
+            List<List<@Nullable String>> found = TypedRows.normal(contract, back);
             for (int row = 0; row < wanted.size(); row++) {
                 assertThat(found.get(row)).as("seed " + seed).isEqualTo(wanted.get(row));
             }
@@ -201,7 +202,7 @@ final class JdbcSinkIT {
             List<String> refused = new ArrayList<>();
             SinkContext context = it.sink("narrow", "narrow-" + it.connector().scheme());
             try (TwoPhaseWriter writer = it.connector().writer(context)) {
-                Datasets.write(
+                TypedRows.write(
                         rows,
                         contract,
                         batch ->
@@ -261,7 +262,7 @@ final class JdbcSinkIT {
             SinkContext context =
                     it.sink("ruled", "ruled-" + it.connector().scheme(), "mode=upsert");
             try (TwoPhaseWriter writer = it.connector().writer(context)) {
-                Datasets.write(
+                TypedRows.write(
                         rows,
                         contract,
                         batch ->

@@ -12,6 +12,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.parameter.BoundValue;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
+import io.runink.tck.sharing.Rows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -25,6 +25,8 @@ import io.runink.spi.group.SinkGroup.Member;
 import io.runink.spi.group.SourceGroup;
 import io.runink.tck.RemotePromises;
 import io.runink.tck.TableSystem;
+import io.runink.tck.sharing.Rows;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -209,7 +211,7 @@ final class JdbcTablesIT {
                 writer.describe(contract, List.of());
                 Datasets.write(writer, contract, rows("0"));
                 state = writer.prepare();
-                Datasets.write(keys, contract, writer::keep);
+                TypedRows.write(keys, contract, writer::keep);
                 state = writer.review(state, Coverage.CHANGES).prepared();
             }
             try (SinkCommitter committer = connector.committer(sink)) {

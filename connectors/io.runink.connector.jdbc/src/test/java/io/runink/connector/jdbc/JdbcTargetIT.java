@@ -13,6 +13,7 @@ import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +43,7 @@ final class JdbcTargetIT {
         List<String> rejected = new ArrayList<>();
         try (TwoPhaseWriter writer = datasets.connector().writer(sink)) {
             writer.describe(contract, List.of());
-            Datasets.write(
+            TypedRows.write(
                     values(rows),
                     contract,
                     batch ->
@@ -253,7 +254,7 @@ final class JdbcTargetIT {
         try (TwoPhaseWriter writer =
                 datasets.connector().writer(datasets.sink("purchases", "purchases"))) {
             writer.describe(PAIRS, List.of(parent));
-            Datasets.write(
+            TypedRows.write(
                     values(rows),
                     PAIRS,
                     batch -> writer.writeFitting(batch, (row, _, _) -> rejected.add(row)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.ServerCertificate;
 import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
 import java.io.InputStream;

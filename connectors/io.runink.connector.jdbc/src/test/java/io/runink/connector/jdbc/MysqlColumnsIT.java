@@ -12,6 +12,7 @@ import io.runink.spi.task.Task;
 import io.runink.spi.task.TaskConnector;
 import io.runink.spi.task.TaskContext;
 import io.runink.spi.task.TaskResult;
+import io.runink.tck.sharing.TypedRows;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ final class MysqlColumnsIT {
         List<Integer> rejected = new ArrayList<>();
         String prepared;
         try (TwoPhaseWriter writer = datasets.connector().writer(sink)) {
-            Datasets.write(
+            TypedRows.write(
                     rows,
                     contract("id int32", "v string"),
                     it -> writer.writeFitting(it, (row, _, _) -> rejected.add(row)));

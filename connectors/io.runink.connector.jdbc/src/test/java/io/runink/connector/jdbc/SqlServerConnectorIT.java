@@ -16,6 +16,7 @@ import io.runink.spi.connector.SplitSource;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.tck.Promise;
 import io.runink.tck.RemotePromises;
+import io.runink.tck.sharing.TypedRows;
 import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -233,7 +234,7 @@ final class SqlServerConnectorIT {
         SinkContext routed = datasets.sink("diverted", "diverted-routed", "mode=append");
         try (TwoPhaseWriter writer = datasets.connector().writer(routed);
                 SinkCommitter committer = datasets.connector().committer(routed)) {
-            Datasets.write(List.of(row("2", "b"), row("3", "c")), PAIRS, writer::write);
+            TypedRows.write(List.of(row("2", "b"), row("3", "c")), PAIRS, writer::write);
             committer.commit(writer.prepare(), 3);
             assertThat(writer.warnings()).singleElement().asString().contains("RNK-JDBC-032");
         }
@@ -242,7 +243,7 @@ final class SqlServerConnectorIT {
         try (TwoPhaseWriter writer =
                 datasets.connector()
                         .writer(datasets.sink("diverted", "diverted-3", "mode=upsert", "key=id"))) {
-            Datasets.write(List.of(row("1", "x")), PAIRS, writer::write);
+            TypedRows.write(List.of(row("1", "x")), PAIRS, writer::write);
             assertThat(writer.warnings()).singleElement().asString().contains("RNK-JDBC-032");
         }
     }

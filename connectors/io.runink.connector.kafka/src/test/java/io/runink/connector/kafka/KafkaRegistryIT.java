@@ -16,6 +16,7 @@ import io.runink.connector.kafka.client.KafkaError;
 import io.runink.json.Json;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.secret.Secrets;
+import io.runink.tck.sharing.Rows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

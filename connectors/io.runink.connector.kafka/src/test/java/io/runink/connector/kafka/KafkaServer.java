@@ -1,6 +1,7 @@
 package io.runink.connector.kafka;
 
 import io.runink.tck.sharing.FixtureDirectory;
+import io.runink.tck.sharing.ServerCertificate;
 import io.runink.tck.sharing.SharedFixtures;
 import java.io.IOException;
 import java.io.UncheckedIOException;

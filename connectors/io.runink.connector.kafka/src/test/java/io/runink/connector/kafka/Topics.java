@@ -15,6 +15,7 @@ import io.runink.spi.connector.StagingFile;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.secret.Secrets;
 import io.runink.tck.StepSuite;
+import io.runink.tck.sharing.Rows;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

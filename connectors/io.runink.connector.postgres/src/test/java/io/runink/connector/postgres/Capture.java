@@ -13,6 +13,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.group.SourceGroup;
+import io.runink.tck.sharing.Rows;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

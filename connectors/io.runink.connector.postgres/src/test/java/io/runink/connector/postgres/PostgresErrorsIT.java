@@ -21,6 +21,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.TwoPhaseWriter;
+import io.runink.tck.sharing.Rows;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Collections;

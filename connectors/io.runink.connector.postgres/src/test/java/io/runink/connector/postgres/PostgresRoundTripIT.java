@@ -15,6 +15,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.error.RuninkException;
 import io.runink.spi.connector.SourceReader;
 import io.runink.tck.RandomRows;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -122,9 +123,9 @@ final class PostgresRoundTripIT {
             write(sink(table, "run-" + table), contract, 1, rows);
             List<List<@Nullable String>> back = rows(table, contract);
             // A short row may find room on the page before.
-            assertThat(Datasets.normal(contract, back))
+            assertThat(TypedRows.normal(contract, back))
                     .as("seed " + seed)
-                    .containsExactlyInAnyOrderElementsOf(Datasets.normal(contract, rows));
+                    .containsExactlyInAnyOrderElementsOf(TypedRows.normal(contract, rows));
             write(sink(table + "_again", "run-again-" + seed), contract, 1, back);
             same(table, table + "_again");
         }

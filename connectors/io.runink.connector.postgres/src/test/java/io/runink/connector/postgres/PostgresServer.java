@@ -1,5 +1,6 @@
 package io.runink.connector.postgres;
 
+import io.runink.tck.sharing.ServerCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

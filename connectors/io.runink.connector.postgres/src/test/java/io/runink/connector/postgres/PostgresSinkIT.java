@@ -14,6 +14,7 @@ import io.runink.api.contract.Contract;
 import io.runink.spi.connector.SinkCommitter;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
+import io.runink.tck.sharing.TypedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -87,7 +88,7 @@ final class PostgresSinkIT {
         List<String> refused = new ArrayList<>();
         SinkContext context = sink("narrow", "run-narrow");
         try (TwoPhaseWriter writer = CONNECTOR.writer(context)) {
-            Datasets.write(
+            TypedRows.write(
                     rows,
                     wide,
                     batch ->
@@ -150,7 +151,7 @@ final class PostgresSinkIT {
         List<String> refused = new ArrayList<>();
         SinkContext context = sink("ruled", "run-ruled", "mode=upsert");
         try (TwoPhaseWriter writer = CONNECTOR.writer(context)) {
-            Datasets.write(
+            TypedRows.write(
                     rows,
                     contract,
                     batch ->
@@ -195,7 +196,7 @@ final class PostgresSinkIT {
         List<String> refused = new ArrayList<>();
         SinkContext context = sink("hosts", "run-hosts");
         try (TwoPhaseWriter writer = CONNECTOR.writer(context)) {
-            Datasets.write(
+            TypedRows.write(
                     rows,
                     contract,
                     batch ->

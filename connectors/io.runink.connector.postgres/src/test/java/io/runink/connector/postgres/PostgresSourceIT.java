@@ -14,6 +14,7 @@ import io.runink.api.parameter.BoundValue;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.contract.Lexemes;
+import io.runink.tck.sharing.Rows;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

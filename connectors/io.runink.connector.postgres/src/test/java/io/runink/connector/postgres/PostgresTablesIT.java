@@ -19,6 +19,7 @@ import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import io.runink.tck.RemotePromises;
 import io.runink.tck.TableSystem;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -138,14 +139,14 @@ final class PostgresTablesIT {
         try (TwoPhaseWriter writer = CONNECTOR.writer(context);
                 SinkCommitter committer = CONNECTOR.committer(context)) {
             writer.describe(contract, List.of());
-            Datasets.write(
+            TypedRows.write(
                     rows,
                     contract,
                     it -> writer.writeFitting(it, (row, _, _) -> refused.add(rows.get(row))));
             String prepared = writer.prepare();
             refused.removeIf(it -> it.getFirst() == null);
             if (!refused.isEmpty()) {
-                Datasets.write(refused, keyed(contract.fields().subList(0, 1)), writer::keep);
+                TypedRows.write(refused, keyed(contract.fields().subList(0, 1)), writer::keep);
             }
             committer.commit(writer.review(prepared, Coverage.COMPLETE).prepared(), ++token);
             return committer.changes().orElseThrow();
@@ -299,7 +300,7 @@ final class PostgresTablesIT {
                 Datasets.sink("under", UUID.randomUUID().toString(), options.split(";", -1));
         try (TwoPhaseWriter writer = CONNECTOR.writer(context)) {
             writer.describe(wider, List.of());
-            Datasets.write(
+            TypedRows.write(
                     Datasets.rows("1|2|x"), wider, it -> writer.writeFitting(it, (_, _, _) -> {}));
             assertThatThrownBy(writer::prepare).hasMessageContaining("RNK-POSTGRES-");
         }
@@ -534,7 +535,7 @@ final class PostgresTablesIT {
         try (TwoPhaseWriter writer =
                 CONNECTOR.writer(Datasets.sink("claiming", "claiming-run", "mode=append"))) {
             writer.describe(contract, List.of());
-            Datasets.write(Datasets.rows("3|c"), contract, writer::write);
+            TypedRows.write(Datasets.rows("3|c"), contract, writer::write);
             assertThat(writer.warnings()).singleElement().asString().contains("RNK-POSTGRES-030");
         }
     }

@@ -8,7 +8,6 @@ import static io.runink.connector.postgres.Datasets.options;
 import static io.runink.connector.postgres.Datasets.prepare;
 import static io.runink.connector.postgres.Datasets.rows;
 import static io.runink.connector.postgres.Datasets.sink;
-import static io.runink.connector.postgres.Datasets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.runink.api.contract.Field;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
+import io.runink.tck.sharing.TypedRows;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class PostgresTargetIT {
     private static List<String> batch(TwoPhaseWriter writer, Contract contract, String... lines)
             throws IOException {
         List<String> rejected = new ArrayList<>();
-        write(
+        TypedRows.write(
                 rows(lines),
                 contract,
                 it ->

@@ -1,11 +1,11 @@
 package io.runink.connector.program;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of programs that run as sources or tasks. */
-enum ProgramError implements ErrorCode {
+enum ProgramError implements DeclaredError {
     /** An option, configuration or catalog is invalid. */
     OPTION("RNK-PROGRAM-001", ErrorType.USER),
     /** The program exited with a status other than 0. */
@@ -29,26 +29,18 @@ enum ProgramError implements ErrorCode {
     /** A test or freshness check has warned. */
     DBT_WARNED("RNK-PROGRAM-011", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     ProgramError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

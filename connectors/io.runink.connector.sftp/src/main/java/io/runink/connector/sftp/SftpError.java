@@ -1,11 +1,11 @@
 package io.runink.connector.sftp;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing an SFTP server. */
-enum SftpError implements ErrorCode {
+enum SftpError implements DeclaredError {
     /** An option or secret is invalid. */
     OPTION("RNK-SFTP-001", ErrorType.USER),
     /** The server does not respond. */
@@ -29,26 +29,18 @@ enum SftpError implements ErrorCode {
     /** The server offers no acceptable algorithm. */
     UNSUPPORTED("RNK-SFTP-011", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     SftpError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.connector.sqlite;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in reading a SQLite file. See {@code docs/errors/sqlite.md}. */
-enum SqliteError implements ErrorCode {
+enum SqliteError implements DeclaredError {
     /** The file is not a SQLite database, or is corrupt. */
     DAMAGED("RNK-SQLITE-001"),
     NO_TABLE("RNK-SQLITE-002"),
@@ -14,24 +14,14 @@ enum SqliteError implements ErrorCode {
     /** A non-seekable stream is too large to load into memory. */
     TOO_LARGE("RNK-SQLITE-004");
 
-    private final String code;
+    private final Declaration declaration;
 
     SqliteError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -48,7 +48,7 @@ public final class AggregateChecks implements CheckFactory {
         return new AggregateCheck(rule.columns().getFirst(), function, accumulator, bounds);
     }
 
-    private static String text(Rule rule, String parameter) {
+    static String text(Rule rule, String parameter) {
         List<String> values = rule.parameters().getOrDefault(parameter, List.of());
         return values.isEmpty() ? "" : values.getFirst();
     }

@@ -34,8 +34,8 @@ public final class FreshChecks implements CheckFactory {
 
     @Override
     public Check create(Rule rule, List<Field> fields, CheckResources resources) {
-        String within = text(rule, "within");
-        String asOf = text(rule, "asOf");
+        String within = AggregateChecks.text(rule, "within");
+        String asOf = AggregateChecks.text(rule, "asOf");
         try {
             return new FreshCheck(
                     rule.columns().getFirst(),
@@ -53,10 +53,5 @@ public final class FreshChecks implements CheckFactory {
                             + "' is not a valid timestamp",
                     e);
         }
-    }
-
-    private static String text(Rule rule, String parameter) {
-        List<String> values = rule.parameters().getOrDefault(parameter, List.of());
-        return values.isEmpty() ? "" : values.getFirst();
     }
 }

@@ -40,16 +40,6 @@ public record Console(
     private static final String YELLOW = "\u001b[33m";
     private static final String PLAIN = "\u001b[0m";
 
-    /** Creates a console that uses color if it is a terminal. */
-    public Console(
-            EscapingWriter out,
-            EscapingWriter err,
-            boolean json,
-            boolean terminal,
-            NumberFormatter numbers) {
-        this(out, err, json, terminal, numbers, terminal, _ -> {});
-    }
-
     /** Creates the console of an invocation. */
     public static Console of(Invocation invocation, boolean json) {
         return new Console(

@@ -9,6 +9,7 @@ import io.runink.cli.console.Console;
 import io.runink.cli.console.NumberFormatter;
 import io.runink.cli.console.Table;
 import io.runink.service.ServiceError;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.preview.PipelineGenerator;
 import io.runink.service.preview.PipelineGenerator.GeneratedFiles;
 import io.runink.service.preview.PipelineGenerator.GeneratedPipeline;
@@ -135,7 +136,7 @@ public final class NewCommand implements Callable<Integer> {
     private void createHerd(String name) {
         Path folder = session.folders().workspace();
         Session inside = session.at(folder);
-        boolean defined = Files.exists(folder.resolve("herd").resolve(name + ".herd"));
+        boolean defined = Files.exists(folder.resolve(HerdNames.file(name)));
         String format = notation == ContractFormats.Notation.ODCS ? "odcs" : "java";
         // The output of 'herd init' would suggest the command that is already running.
         int status =

@@ -112,7 +112,8 @@ public final class DeployCommand implements Callable<Integer> {
                         isolation.level(),
                         engine,
                         values,
-                        "");
+                        "",
+                        null);
         DeploymentService service = session.need(DeploymentService.class);
         DeploymentService.DeployResult result =
                 scenario == null

@@ -1,7 +1,6 @@
 package io.runink.cli.plan;
 
 import io.runink.api.error.PlainText;
-import io.runink.cli.console.Console;
 import io.runink.service.plan.DataDifference;
 import io.runink.service.plan.DataDifference.SinkDifference;
 import io.runink.service.plan.PlanChange;
@@ -24,10 +23,6 @@ public final class PlanScreen {
     private static final String INDENT = "    ";
 
     private PlanScreen() {}
-
-    public static void print(Console console, ProjectPlan plan) {
-        text(plan).forEach(console::line);
-    }
 
     static List<String> text(ProjectPlan plan) {
         List<String> lines = new ArrayList<>(List.of(title(plan)));

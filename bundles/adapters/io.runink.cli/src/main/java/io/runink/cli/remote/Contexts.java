@@ -3,17 +3,16 @@ package io.runink.cli.remote;
 import io.runink.json.Json;
 import io.runink.service.ServiceError;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The servers that the user has signed in to.
@@ -62,20 +61,17 @@ record Contexts(String current, SortedMap<String, Context> servers) {
 
     /** Replaces the file. It is readable only by its owner from the time it is created. */
     void write(Path file) {
-        Path part = null;
+
         try {
             Path folder =
                     Files.createDirectories(
                             file.resolveSibling(""), permissions(file, "rwx------"));
-            part = Files.createTempFile(folder, "contexts", ".new", permissions(file, "rw-------"));
-            Files.write(part, Json.bytes(this));
-            Files.move(
-                    part,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Path part =
+                    Files.createTempFile(
+                            folder, "contexts", ".new", permissions(file, "rw-------"));
+            AtomicFiles.replace(file, part, it -> Files.write(it, Json.bytes(this)));
         } catch (IOException e) {
-            delete(part);
+
             throw AtomicFile.unwritable(file.toString(), e);
         }
     }
@@ -87,16 +83,6 @@ record Contexts(String current, SortedMap<String, Context> servers) {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
                 }
                 : new FileAttribute<?>[0];
-    }
-
-    private static void delete(@Nullable Path part) {
-        try {
-            if (part != null) {
-                Files.deleteIfExists(part);
-            }
-        } catch (IOException e) {
-            // The original failure is reported, and only the owner can read the leftover file.
-        }
     }
 
     /** Returns a copy with the server added and made current. */

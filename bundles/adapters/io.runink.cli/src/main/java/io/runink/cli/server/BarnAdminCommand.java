@@ -257,7 +257,10 @@ public final class BarnAdminCommand {
             @Parameters(paramLabel = "FILE", description = "File written by 'runi barn backup'.")
                     String file) {
         BarnBackup backup =
-                cluster().verify(session.caller(), new BackupFile(session.folders().file(file)));
+                cluster()
+                        .verify(
+                                session.caller(),
+                                new BackupFile(session.folders().file(file), false, false));
         answer(backup, "Verified " + describe(backup, "in"));
         return backup.contents().missing().isEmpty() ? 0 : 1;
     }
@@ -293,7 +296,7 @@ public final class BarnAdminCommand {
                     String file,
             @Option(names = "--without-keys", description = "Restore without the master key.")
                     boolean withoutKeys) {
-        BackupFile backup = new BackupFile(session.folders().file(file), withoutKeys);
+        BackupFile backup = new BackupFile(session.folders().file(file), withoutKeys, false);
         var result = cluster().restore(session.caller(), backup);
         return answer(
                 result,

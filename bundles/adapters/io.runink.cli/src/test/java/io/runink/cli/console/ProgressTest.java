@@ -16,7 +16,13 @@ final class ProgressTest {
     private Console console(boolean terminal) {
         EscapingWriter writer = new EscapingWriter(said);
         return new Console(
-                writer, writer, false, terminal, new NumberFormatter(StandardCharsets.US_ASCII));
+                writer,
+                writer,
+                false,
+                terminal,
+                new NumberFormatter(StandardCharsets.US_ASCII),
+                terminal,
+                _ -> {});
     }
 
     private void after(long millis) {

@@ -25,7 +25,9 @@ final class ExplainScreenTest {
                         writer,
                         false,
                         false,
-                        new NumberFormatter(StandardCharsets.US_ASCII));
+                        new NumberFormatter(StandardCharsets.US_ASCII),
+                        false,
+                        _ -> {});
         List<DagDescription.PerRunRule> scoped =
                 List.of(new DagDescription.PerRunRule("id.unique", "Reading", "all", "table"));
         new ExplainScreen(console, small(), plan(small()), scoped).print("sha256:00", List.of());

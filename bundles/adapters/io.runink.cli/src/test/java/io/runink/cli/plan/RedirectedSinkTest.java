@@ -100,6 +100,7 @@ final class RedirectedSinkTest {
                                 new DagArchive(dag, "sha256:00", Path.of("unused.jar")),
                                 Map.of(),
                                 "",
-                                Map.of("table", table)));
+                                Map.of("table", table),
+                                Map.of()));
     }
 }

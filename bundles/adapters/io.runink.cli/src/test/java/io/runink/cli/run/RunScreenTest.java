@@ -34,7 +34,9 @@ final class RunScreenTest {
                                 out,
                                 false,
                                 false,
-                                new NumberFormatter(StandardCharsets.US_ASCII)),
+                                new NumberFormatter(StandardCharsets.US_ASCII),
+                                false,
+                                _ -> {}),
                         new Folders(Path.of("/work"), Path.of("/work")))
                 .print(Samples.report("completed", "/work", List.of(), broken));
 
@@ -75,7 +77,9 @@ final class RunScreenTest {
                                 out,
                                 false,
                                 false,
-                                new NumberFormatter(StandardCharsets.US_ASCII)),
+                                new NumberFormatter(StandardCharsets.US_ASCII),
+                                false,
+                                _ -> {}),
                         new Folders(Path.of("/work"), Path.of("/work")))
                 .end(
                         new RunReport(

@@ -1,12 +1,12 @@
 package io.runink.web.http;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of the HTTP server; {@code docs/errors/web.md} explains each. */
-public enum WebError implements ErrorCode {
+public enum WebError implements DeclaredError {
     CANNOT_LISTEN("001", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     TLS_NEEDED("002", ErrorType.USER, ExitStatus.REFUSED),
     BAD_CERTIFICATE("003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -23,29 +23,15 @@ public enum WebError implements ErrorCode {
     NEEDS_NODE("014", ErrorType.USER, ExitStatus.USAGE),
     UPLOAD_FORBIDDEN("015", ErrorType.USER, ExitStatus.REFUSED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     WebError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-WEB-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-WEB-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -57,7 +43,7 @@ public enum WebError implements ErrorCode {
             case CHANGED -> ErrorCategory.PRECONDITION_FAILED;
             case TOO_LARGE -> ErrorCategory.TOO_LARGE;
             case TOO_MANY -> ErrorCategory.RATE_LIMITED;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

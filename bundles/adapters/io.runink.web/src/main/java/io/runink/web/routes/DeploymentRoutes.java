@@ -280,7 +280,8 @@ final class DeploymentRoutes {
                         null,
                         given(sent.engine()),
                         sent.parameters(),
-                        sent.herd());
+                        sent.herd(),
+                        null);
         return service.deploy(caller, request).deployment();
     }
 

@@ -1,11 +1,11 @@
 package io.runink.control.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors that reject a run before it starts. Explained in {@code docs/errors/control.md}. */
-public enum ControlError implements ErrorCode {
+public enum ControlError implements DeclaredError {
     HERD_UNKNOWN("RNK-CONTROL-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     ISOLATION("RNK-CONTROL-002", ErrorType.RESOURCES, ExitStatus.REFUSED),
     SOURCE("RNK-CONTROL-003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -41,28 +41,14 @@ public enum ControlError implements ErrorCode {
     SETTING_INVALID("RNK-CONTROL-043", ErrorType.USER, ExitStatus.BAD_INPUT),
     NOT_CONTINUOUS("RNK-CONTROL-045", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ControlError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -4,6 +4,7 @@ import io.runink.api.dag.RunPolicy;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport;
 import io.runink.control.error.ControlError;
+import io.runink.support.run.RunReports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -67,23 +68,6 @@ public final class Retries {
     private static RunReport with(RunReport report, List<Problem> warnings) {
         List<Problem> all = new ArrayList<>(warnings);
         all.addAll(report.warnings());
-        return new RunReport(
-                report.run(),
-                report.herd(),
-                report.status(),
-                report.dag(),
-                report.isolation(),
-                report.rows(),
-                report.steps(),
-                report.outputs(),
-                report.dlq(),
-                report.millis(),
-                report.problems(),
-                report.rules(),
-                all,
-                report.stages(),
-                report.ruleTimes(),
-                report.inputs(),
-                report.balance());
+        return RunReports.with(report, report.status(), report.outputs(), all);
     }
 }

@@ -1,7 +1,5 @@
 package io.runink.control.lock;
 
-import java.util.TreeMap;
-import io.runink.support.run.RunAttributes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,10 +7,12 @@ import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConfigKey;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugin;
+import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class SettingsLockTest {

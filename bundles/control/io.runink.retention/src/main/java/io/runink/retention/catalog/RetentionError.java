@@ -1,32 +1,24 @@
 package io.runink.retention.catalog;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the run history and other retained files. */
-public enum RetentionError implements ErrorCode {
+public enum RetentionError implements DeclaredError {
     NOT_RECORDED("001"),
     NOT_READ("002");
 
-    private final String number;
+    private final Declaration declaration;
 
     RetentionError(String number) {
-        this.number = number;
+        declaration =
+                new Declaration(
+                        "RNK-RETENTION-" + number, ErrorType.RESOURCES, ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return "RNK-RETENTION-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.RESOURCES;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -5,6 +5,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.posix.Ownership;
+import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +85,7 @@ public final class DeadLetterArchive {
     /** Makes the prepared copy visible. */
     void publish(String run) {
         try {
-            Files.move(copy(run), stored(run), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(copy(run), stored(run));
         } catch (IOException e) {
             throw failure(run, e);
         }

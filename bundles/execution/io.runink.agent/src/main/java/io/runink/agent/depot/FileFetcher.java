@@ -5,6 +5,7 @@ import io.runink.agent.error.AgentError;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
+import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
 import io.runink.support.home.HomeStore;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -294,7 +294,7 @@ public final class FileFetcher {
             if (!wanted.sha256().isEmpty() && !wanted.sha256().equals(sha256)) {
                 return false;
             }
-            Files.move(temporary, wanted.to(), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(temporary, wanted.to());
             return true;
         } finally {
             Files.deleteIfExists(temporary);

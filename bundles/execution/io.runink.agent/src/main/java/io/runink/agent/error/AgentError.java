@@ -1,11 +1,11 @@
 package io.runink.agent.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in the execution of a run. {@code docs/errors/agent.md} explains each by its code. */
-public enum AgentError implements ErrorCode {
+public enum AgentError implements DeclaredError {
     INPUT("RNK-AGENT-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     OUTPUT("RNK-AGENT-002", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     SLICE_SIGNAL("RNK-AGENT-003", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),
@@ -62,28 +62,14 @@ public enum AgentError implements ErrorCode {
     ROLE_DENIED("RNK-AGENT-092", ErrorType.USER, ExitStatus.REFUSED),
     TOKEN_SERVICE("RNK-AGENT-093", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     AgentError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

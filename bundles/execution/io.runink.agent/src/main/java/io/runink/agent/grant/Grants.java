@@ -157,24 +157,6 @@ public final class Grants implements AutoCloseable {
         }
     }
 
-    /** Opens the grants of a single-node run that replays no rows. */
-    public static Grants open(
-            Assignment assignment,
-            DagArchive archive,
-            SecretProvider secrets,
-            EgressProxy egress,
-            Path home) {
-        return open(
-                assignment,
-                archive,
-                secrets,
-                egress,
-                home,
-                NO_REPAIRS,
-                new ModifiedFileFilter(archive.dag(), Map.of()),
-                RunStreams.none(assignment));
-    }
-
     /**
      * Opens the grants that one slice needs to commit or abort the data that its sinks prepared in,
      * or staged for, external systems.

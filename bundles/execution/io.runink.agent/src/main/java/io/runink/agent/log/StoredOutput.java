@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Reads the output that one node has stored. */
 public final class StoredOutput {
@@ -49,13 +48,6 @@ public final class StoredOutput {
     record Part(List<Numbered> lines, Map<String, Long> skipped, boolean more) {}
 
     private StoredOutput() {}
-
-    /** Returns the first page of a run, with each line in the form {@code step: text}. */
-    public static String text(Path home, String run) throws IOException {
-        return read(home, new Query(run, "", Map.of(), 0)).lines().stream()
-                .map(it -> it.line().step() + ": " + it.line().text() + "\n")
-                .collect(Collectors.joining());
-    }
 
     static Part read(Path home, Query query) throws IOException {
         return read(home, "", query);

@@ -1,25 +1,15 @@
 package io.runink.agent.report;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Rows that are not accounted for; {@code docs/errors/balance.md} explains it. */
-public enum BalanceError implements ErrorCode {
+public enum BalanceError implements DeclaredError {
     UNBALANCED;
 
     @Override
-    public String code() {
-        return "RNK-BALANCE-001";
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.INTERNAL;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return new Declaration("RNK-BALANCE-001", ErrorType.INTERNAL, ExitStatus.RUN_FAILED);
     }
 }

@@ -6,6 +6,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.api.run.RunReport.Output;
 import io.runink.api.slice.SliceMessage.Committed;
+import io.runink.support.run.RunReports;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class CommittedChanges {
             }
             outputs.add(new Output(it.name(), it.uri(), it.rows(), it.bytes(), it.sha256(), rows));
         }
-        return Reports.copy(report, outputs, warnings);
+        return RunReports.with(report, report.status(), outputs, warnings);
     }
 
     private static Problem differing(String sink, long rows) {

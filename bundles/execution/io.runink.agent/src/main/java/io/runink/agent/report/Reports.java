@@ -17,6 +17,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.slice.SliceMessage;
 import io.runink.api.table.ReadGaps;
 import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.RunReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -170,29 +171,7 @@ public final class Reports {
     public static RunReport warned(RunReport report, List<Problem> more) {
         List<Problem> warnings = new ArrayList<>(report.warnings());
         warnings.addAll(more);
-        return copy(report, report.outputs(), warnings);
-    }
-
-    static RunReport copy(
-            RunReport report, List<RunReport.Output> outputs, List<Problem> warnings) {
-        return new RunReport(
-                report.run(),
-                report.herd(),
-                report.status(),
-                report.dag(),
-                report.isolation(),
-                report.rows(),
-                report.steps(),
-                outputs,
-                report.dlq(),
-                report.millis(),
-                report.problems(),
-                report.rules(),
-                warnings,
-                report.stages(),
-                report.ruleTimes(),
-                report.inputs(),
-                report.balance());
+        return RunReports.with(report, report.status(), report.outputs(), warnings);
     }
 
     /**

@@ -127,7 +127,7 @@ final class ScratchSpaceTest {
                             new AgentFixture.Cast(ScriptedSlice.Script.WORK),
                             new AgentFixture.Cast(ScriptedSlice.Script.WORK, 12345, null));
             try (Grants grants =
-                    Grants.open(
+                    PlainGrants.open(
                             assignment,
                             bench.archive(),
                             (herd, name) -> Optional.empty(),

@@ -39,7 +39,7 @@ final class RunOutputTest {
             Files.writeString(Path.of("/proc/self/fd/" + descriptor), "one\nis hunter22");
             Posix.close(descriptor);
         }
-        assertThat(StoredOutput.text(home, "r")).isEqualTo("../a step: one\n../a step: is ***\n");
+        assertThat(OutputText.of(home, "r")).isEqualTo("../a step: one\n../a step: is ***\n");
     }
 
     @Test
@@ -57,7 +57,7 @@ final class RunOutputTest {
         assertThat(all).filteredOn(it -> it.line().omitted() > 0).hasSize(1);
         assertThat(all.stream().mapToLong(it -> it.line().omitted() + 1).sum()).isEqualTo(2_000);
         assertThat(all.size()).isBetween(1_680, 1_785);
-        assertThat(StoredOutput.text(home, "r")).startsWith("quiet: hello\n");
+        assertThat(OutputText.of(home, "r")).startsWith("quiet: hello\n");
         assertThat(StoredOutput.read(home, new Query("r", "", Map.of(), 2)).lines())
                 .extracting(Numbered::number)
                 .containsExactly(1_999L, 2_000L);
@@ -93,11 +93,11 @@ final class RunOutputTest {
         attempt("load", "first");
         Path file = Segment.in(Segment.directory(home, "r")).getFirst().file();
         Files.writeString(file, "2026-12-26T", StandardOpenOption.APPEND);
-        assertThat(StoredOutput.text(home, "r")).isEqualTo("load: first\n");
+        assertThat(OutputText.of(home, "r")).isEqualTo("load: first\n");
 
         attempt("load", "second");
 
-        assertThat(StoredOutput.text(home, "r")).isEqualTo("load: first\nload: second\n");
+        assertThat(OutputText.of(home, "r")).isEqualTo("load: first\nload: second\n");
     }
 
     @Test
@@ -108,7 +108,7 @@ final class RunOutputTest {
             Files.delete(obstacle);
             output.line("load", "three");
         }
-        assertThat(StoredOutput.text(home, "r"))
+        assertThat(OutputText.of(home, "r"))
                 .isEqualTo("load: ... 2 lines could not be stored ...\nload: three\n");
     }
 }

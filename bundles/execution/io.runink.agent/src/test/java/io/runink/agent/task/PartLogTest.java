@@ -3,8 +3,8 @@ package io.runink.agent.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.agent.log.OutputText;
 import io.runink.agent.log.RunOutput;
-import io.runink.agent.log.StoredOutput;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.error.Problem;
@@ -159,7 +159,7 @@ final class PartLogTest {
         }
 
         assertThat(new ArtifactFiles(home, "r1").read("a.sql")).contains(text + "***\n");
-        assertThat(StoredOutput.text(home, "r1")).contains("'../b' is not retained");
+        assertThat(OutputText.of(home, "r1")).contains("'../b' is not retained");
     }
 
     @Test

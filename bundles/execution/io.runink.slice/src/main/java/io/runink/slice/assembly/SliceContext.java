@@ -66,31 +66,6 @@ public record SliceContext(
         @Nullable SlicePart part,
         @Nullable TaskChannel task) {
 
-    /** Creates the context of a slice that reads whole sources. */
-    public SliceContext(
-            Claim claim,
-            Grants grants,
-            Secrets secrets,
-            Network network,
-            SlicePlugins plugins,
-            Exchange exchange,
-            BufferAllocator allocator) {
-        this(claim, grants, secrets, network, plugins, exchange, allocator, null);
-    }
-
-    /** Creates the context of a slice that executes no task. */
-    public SliceContext(
-            Claim claim,
-            Grants grants,
-            Secrets secrets,
-            Network network,
-            SlicePlugins plugins,
-            Exchange exchange,
-            BufferAllocator allocator,
-            @Nullable SlicePart part) {
-        this(claim, grants, secrets, network, plugins, exchange, allocator, part, null);
-    }
-
     Dag dag() {
         return claim.dag();
     }

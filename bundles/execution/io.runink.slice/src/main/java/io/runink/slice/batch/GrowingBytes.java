@@ -1,5 +1,6 @@
 package io.runink.slice.batch;
 
+import io.runink.json.rows.Utf8Buffer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -7,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growable, reusable byte buffer. */
-public final class GrowingBytes {
+public final class GrowingBytes implements Utf8Buffer {
 
     /** Arrays double up to this size, then grow as needed: the old and new array must both fit. */
     private static final int DOUBLED_MAX = 4 << 20;
@@ -49,11 +50,13 @@ public final class GrowingBytes {
         }
     }
 
+    @Override
     public void put(byte value) {
         reserve(1);
         bytes[length++] = value;
     }
 
+    @Override
     public void put(byte[] from, int offset, int count) {
         reserve(count);
         if (count <= SHORT_BYTES
@@ -96,26 +99,6 @@ public final class GrowingBytes {
         for (int i = offset; i < offset + count; i++) {
             bytes[length++] = (byte) text[i];
         }
-    }
-
-    /** Appends a code point, which must not be a surrogate. */
-    public void putCodePoint(int codePoint) {
-        reserve(4);
-        if (codePoint < 0x80) {
-            bytes[length++] = (byte) codePoint;
-            return;
-        }
-        if (codePoint < 0x800) {
-            bytes[length++] = (byte) (0xC0 | (codePoint >> 6));
-        } else if (codePoint < 0x10000) {
-            bytes[length++] = (byte) (0xE0 | (codePoint >> 12));
-            bytes[length++] = (byte) (0x80 | ((codePoint >> 6) & 0x3F));
-        } else {
-            bytes[length++] = (byte) (0xF0 | (codePoint >> 18));
-            bytes[length++] = (byte) (0x80 | ((codePoint >> 12) & 0x3F));
-            bytes[length++] = (byte) (0x80 | ((codePoint >> 6) & 0x3F));
-        }
-        bytes[length++] = (byte) (0x80 | (codePoint & 0x3F));
     }
 
     private void reserve(long more) {

@@ -1,11 +1,11 @@
 package io.runink.slice.engine;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for engines, documented in {@code docs/errors/engine.md}. */
-public enum EngineError implements ErrorCode {
+public enum EngineError implements DeclaredError {
     /** The engine is unreachable or not installed. */
     AWAY("001", ErrorType.EXTERNAL),
     /** The engine failed, or a part failed on every attempt. */
@@ -17,26 +17,14 @@ public enum EngineError implements ErrorCode {
     /** Tasks need secrets, but the engine does not encrypt them. */
     UNENCRYPTED("005", ErrorType.USER);
 
-    private final String number;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     EngineError(String number, ErrorType type) {
-        this.number = number;
-        this.type = type;
+        declaration = new Declaration("RNK-ENGINE-" + number, type, ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return "RNK-ENGINE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

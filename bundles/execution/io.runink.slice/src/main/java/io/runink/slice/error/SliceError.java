@@ -8,12 +8,12 @@ import static io.runink.api.error.ExitStatus.BAD_INPUT;
 import static io.runink.api.error.ExitStatus.DEFECT;
 import static io.runink.api.error.ExitStatus.RUN_FAILED;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes of the slice runtime. */
-public enum SliceError implements ErrorCode {
+public enum SliceError implements DeclaredError {
     /** The claim is inconsistent or unreadable. */
     CLAIM_REFUSED("RNK-SLICE-001", INTERNAL, DEFECT),
     /** The DAG's classes are unreadable or exceed the limits. */
@@ -99,28 +99,14 @@ public enum SliceError implements ErrorCode {
     /** A warning: a run ended before the end of a log. */
     LOG_BACKLOG("RNK-SLICE-072", USER, RUN_FAILED);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     SliceError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

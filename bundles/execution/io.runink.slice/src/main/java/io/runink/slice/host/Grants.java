@@ -216,13 +216,6 @@ public final class Grants {
                 .orElseThrow(() -> missing(role, node));
     }
 
-    Endpoint endpointFrom(Endpoint.Role role, String node) {
-        return endpoints.stream()
-                .filter(e -> e.role() == role && e.from().equals(node))
-                .findFirst()
-                .orElseThrow(() -> missing(role, node));
-    }
-
     /** Shuts down all descriptors, so that neither this slice nor its peers remain blocked. */
     public void cancel() {
         grants.forEach(Grant::cancel);

@@ -2,6 +2,7 @@ package io.runink.slice.json;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.json.rows.JsonStringDecoder;
 import io.runink.slice.batch.GrowingBytes;
 import io.runink.slice.batch.MissingValues;
 import io.runink.spi.connector.ColumnNames;
@@ -234,7 +235,7 @@ final class JsonNormalizer {
     /** Returns the index of the member that a differently spelled name refers to, or -1. */
     private int alike(Part part, int quote, BitSet exact) {
         name.reset();
-        if (!new JsonString(text, quote + 1, to).put(name)) {
+        if (!new JsonStringDecoder(text, quote + 1, to).appendTo(name)) {
             return -1;
         }
         // A name that differs only in escapes is an exact match.

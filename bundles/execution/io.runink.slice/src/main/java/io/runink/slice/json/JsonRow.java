@@ -3,6 +3,7 @@ package io.runink.slice.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.runink.json.rows.JsonStringDecoder;
 import io.runink.slice.batch.TextRows;
 import java.io.IOException;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ public final class JsonRow {
             case VALUE_NULL -> rows.absent(column);
             case VALUE_STRING -> {
                 int quote = from + (int) parser.currentTokenLocation().getByteOffset();
-                return new JsonString(bytes, quote + 1, to).put(rows.value(column));
+                return new JsonStringDecoder(bytes, quote + 1, to).appendTo(rows.value(column));
             }
             case START_OBJECT, START_ARRAY -> {
                 int start = (int) parser.currentTokenLocation().getByteOffset();

@@ -3,6 +3,7 @@ package io.runink.slice.json;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.runink.json.rows.JsonStringDecoder;
 import io.runink.slice.batch.GrowingBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ public final class JsonText {
         }
         int quote = from + (int) parser.currentTokenLocation().getByteOffset();
         // The parser validates the string's syntax when it advances.
-        if (!new JsonString(bytes, quote + 1, to).put(text)) {
+        if (!new JsonStringDecoder(bytes, quote + 1, to).appendTo(text)) {
             throw new JsonParseException(parser, "the string contains an unpaired surrogate");
         }
         if (quoted) {

@@ -1,6 +1,7 @@
 package io.runink.slice.json;
 
 import io.runink.api.contract.DataType;
+import io.runink.json.rows.JsonStringDecoder;
 import io.runink.slice.batch.GrowingBytes;
 import io.runink.slice.batch.MissingValues;
 import io.runink.spi.contract.Lexemes;
@@ -50,7 +51,7 @@ final class ScalarNormalizer {
         content.reset();
         if (!quoted) {
             content.put(json, from, to - from);
-        } else if (!new JsonString(json, from + 1, to).put(content)) {
+        } else if (!new JsonStringDecoder(json, from + 1, to).appendTo(content)) {
             return false;
         }
         normalized.reset();

@@ -5,32 +5,25 @@ import io.runink.slice.source.SourceBatch;
 import io.runink.spi.connector.Extent;
 import io.runink.spi.connector.Malformation;
 import io.runink.spi.storage.StoredFiles;
-import java.io.IOException;
 import java.util.Optional;
-import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.VectorSchemaRoot;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the rows of a source that belong to a part, and gives them their line numbers in the
  * whole file. Reading stops at the first row that starts after the part's end. That row is the next
  * part's first, unless the file was split inside a row.
  */
-public final class PartRows implements SourceBatch {
+public final class PartRows extends SkippingRows<SourceBatch> {
 
     private final SlicePart slice;
     private final SourcePart part;
-    private final SourceBatch rows;
 
     /** The position offset that identifies a storage file, as when it is read on a node. */
     private final long before;
 
-    private boolean skips;
-
     public PartRows(SlicePart slice, SourceBatch rows) {
+        super(rows);
         this.slice = slice;
         this.part = slice.source();
-        this.rows = rows;
         this.before = part.original() == null ? 0 : part.file() * StoredFiles.POSITIONS;
     }
 
@@ -80,53 +73,6 @@ public final class PartRows implements SourceBatch {
     }
 
     @Override
-    public void set(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.set(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setText(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.setText(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setBase64(int column, byte[] ascii, int offset, int length) {
-        if (!skips) {
-            rows.setBase64(column, ascii, offset, length);
-        }
-    }
-
-    @Override
-    public void setNumber(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.setNumber(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setNested(int column, byte[] json, int offset, int length) {
-        if (!skips) {
-            rows.setNested(column, json, offset, length);
-        }
-    }
-
-    @Override
-    public boolean acceptsInvalid() {
-        return rows.acceptsInvalid();
-    }
-
-    @Override
-    public void setInvalid(int column, @Nullable String text, String found) {
-        if (!skips) {
-            rows.setInvalid(column, text, found);
-        }
-    }
-
-    @Override
     public void end() {
         if (!skips) {
             rows.end();
@@ -154,16 +100,6 @@ public final class PartRows implements SourceBatch {
                     found,
                     raw);
         }
-    }
-
-    @Override
-    public int takeCount() {
-        return rows.takeCount();
-    }
-
-    @Override
-    public VectorSchemaRoot take(BufferAllocator allocator) throws IOException {
-        return rows.take(allocator);
     }
 
     /** Checks the column names only if this part is the whole source. */

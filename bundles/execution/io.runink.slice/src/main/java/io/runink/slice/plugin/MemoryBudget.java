@@ -97,12 +97,6 @@ public final class MemoryBudget {
         return new CheckResources(stateBytes(layout, stateful), spill);
     }
 
-    /** Returns the resources of a dataset rule. */
-    public CheckResources dataset(Rule rule) {
-        return new CheckResources(
-                rule.kind().equals(SQL) ? queryBytes() : RECORD_CHECK_BYTES, spill);
-    }
-
     private long queryBytes() {
         return layout.nativeBytes() / Math.max(1, queries);
     }

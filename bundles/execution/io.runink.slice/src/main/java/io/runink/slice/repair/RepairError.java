@@ -1,11 +1,11 @@
 package io.runink.slice.repair;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for repairing rejected rows, documented in {@code docs/errors/repair.md}. */
-enum RepairError implements ErrorCode {
+enum RepairError implements DeclaredError {
     /** An assignment is not a valid expression over the row. */
     EXPRESSION("001"),
     /** Several rows start on the same line, so the rejected one cannot be identified. */
@@ -19,24 +19,14 @@ enum RepairError implements ErrorCode {
     /** A warning: rows were resolved without being loaded, because their source has changed. */
     SUPERSEDED("006");
 
-    private final String number;
+    private final Declaration declaration;
 
     RepairError(String number) {
-        this.number = number;
+        declaration = new Declaration("RNK-REPAIR-" + number, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return "RNK-REPAIR-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -3,28 +3,23 @@ package io.runink.slice.repair;
 import io.runink.api.contract.Contract;
 import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.Repairs;
-import io.runink.slice.source.SourceBatch;
+import io.runink.slice.part.SkippingRows;
 import io.runink.slice.source.SourceRows;
 import io.runink.spi.connector.Extent;
 import io.runink.spi.connector.Malformation;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.VectorSchemaRoot;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a replay to a source's rows: skips some as if they did not exist, and changes others
  * before any rule is evaluated.
  */
-public final class RepairedRows implements SourceBatch {
+public final class RepairedRows extends SkippingRows<SourceRows> {
 
     /** The line number before the first row of a file. */
     private static final long NO_LINE = -1;
 
     private final String source;
-    private final SourceRows rows;
     private final Repairs repairs;
     private final List<String> files;
     private final List<RowChange> changes;
@@ -35,7 +30,6 @@ public final class RepairedRows implements SourceBatch {
 
     private String file = "";
     private long line = NO_LINE;
-    private boolean skips;
 
     /**
      * Creates the batch.
@@ -49,8 +43,8 @@ public final class RepairedRows implements SourceBatch {
             SourceRows rows,
             Repairs repairs,
             Map<String, RepairedColumn> columns) {
+        super(rows);
         this.source = source;
-        this.rows = rows;
         this.repairs = repairs;
         this.files = repairs.files().stream().map(Repairs.File::name).toList();
         this.changes =
@@ -112,53 +106,6 @@ public final class RepairedRows implements SourceBatch {
     }
 
     @Override
-    public void set(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.set(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setText(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.setText(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setBase64(int column, byte[] ascii, int offset, int length) {
-        if (!skips) {
-            rows.setBase64(column, ascii, offset, length);
-        }
-    }
-
-    @Override
-    public void setNumber(int column, byte[] utf8, int offset, int length) {
-        if (!skips) {
-            rows.setNumber(column, utf8, offset, length);
-        }
-    }
-
-    @Override
-    public void setNested(int column, byte[] json, int offset, int length) {
-        if (!skips) {
-            rows.setNested(column, json, offset, length);
-        }
-    }
-
-    @Override
-    public boolean acceptsInvalid() {
-        return rows.acceptsInvalid();
-    }
-
-    @Override
-    public void setInvalid(int column, @Nullable String text, String found) {
-        if (!skips) {
-            rows.setInvalid(column, text, found);
-        }
-    }
-
-    @Override
     public void end() {
         if (!skips) {
             // The row was rejected with the corrections that its run had applied.
@@ -193,16 +140,6 @@ public final class RepairedRows implements SourceBatch {
         changes.forEach(it -> it.apply(next, rows));
         rows.end();
         return true;
-    }
-
-    @Override
-    public int takeCount() {
-        return rows.takeCount();
-    }
-
-    @Override
-    public VectorSchemaRoot take(BufferAllocator allocator) throws IOException {
-        return rows.take(allocator);
     }
 
     /** Checks the source's column names only if all rows were read. */

@@ -35,11 +35,6 @@ public final class RemoteSinks {
     private final List<String> schemes;
     private final boolean early;
 
-    /** Creates sinks that are committed separately. */
-    public RemoteSinks(Map<String, String> uris) {
-        this(uris, Set.of(), false);
-    }
-
     /**
      * Creates the sinks of a run.
      *

@@ -1,11 +1,11 @@
 package io.runink.slice.source;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for problems with a whole source, documented in {@code docs/errors/source.md}. */
-enum SourceError implements ErrorCode {
+enum SourceError implements DeclaredError {
     /** The source's column names do not match the contract. */
     COLUMNS_MISSING("RNK-SOURCE-001"),
     /** A column name occurs twice. */
@@ -29,24 +29,14 @@ enum SourceError implements ErrorCode {
     /** A warning: the files of a preview need different options. */
     LAYOUTS_DIFFER("RNK-SOURCE-011");
 
-    private final String code;
+    private final Declaration declaration;
 
     SourceError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -97,6 +97,7 @@ final class ArrowOutputTest {
         return new ArrowOutput(
                 "run",
                 contract,
+                contract.fields(),
                 new ByteArrayInputStream(stream),
                 new RowOrigin("run", 0, Set.of(0)),
                 new GrantedSpill(new FileScratch(folder.resolve("scratch")), 1L << 30),

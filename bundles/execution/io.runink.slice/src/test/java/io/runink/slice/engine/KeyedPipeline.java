@@ -231,7 +231,9 @@ final class KeyedPipeline {
                 Network.NONE,
                 PLUGINS,
                 new ArrowExchange(),
-                new RootAllocator());
+                new RootAllocator(),
+                null,
+                null);
     }
 
     Outcome whole() throws IOException {

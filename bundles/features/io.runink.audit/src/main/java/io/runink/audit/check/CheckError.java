@@ -1,11 +1,11 @@
 package io.runink.audit.check;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for workspace checks. Explained in {@code docs/errors/check.md}. */
-public enum CheckError implements ErrorCode {
+public enum CheckError implements DeclaredError {
     NO_SCENARIO("001", ExitStatus.BAD_INPUT),
     NAME_TAKEN("002", ExitStatus.BAD_INPUT),
     NO_CONTRACT("003", ExitStatus.BAD_INPUT),
@@ -21,26 +21,14 @@ public enum CheckError implements ErrorCode {
     IGNORED("104", ExitStatus.DONE),
     UNMATCHED("105", ExitStatus.DONE);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     CheckError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-CHECK-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-CHECK-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -19,6 +19,7 @@ import io.runink.service.Caller;
 import io.runink.service.InputFile;
 import io.runink.service.ProblemDetail;
 import io.runink.service.access.PolicyService;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.herd.HerdService;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCompiler.CompiledWorkspace;
@@ -68,7 +69,7 @@ final class Definitions {
     private void readHerd(String file) {
         Herd herd = services.herdReader().get().read(file, text(file)).orThrow();
         // The compiler and the environments use herd/NAME.herd.
-        if (file.equals("herd/" + herd.name() + ".herd") || !herds.containsKey(herd.name())) {
+        if (file.equals(HerdNames.file(herd.name())) || !herds.containsKey(herd.name())) {
             herds.put(herd.name(), herd);
         }
         results.add(CheckKind.HERD, file, "", List.of(), List.of());

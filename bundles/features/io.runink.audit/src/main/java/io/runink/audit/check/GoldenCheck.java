@@ -23,7 +23,6 @@ import io.runink.audit.golden.KeylessRun;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.workspace.WorkspaceCheck.CheckKind;
 import io.runink.service.workspace.WorkspaceCompiler.WorkspaceScenario;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.isolation.Launcher;
 import java.nio.file.Path;
@@ -113,7 +112,7 @@ record GoldenCheck(
                 dag.herd().isEmpty() && environment.isPresent()
                         ? environment.get().herd()
                         : definitions.herdOf(dag.herd());
-        DagArchive archive = new DagStore(context.kernel().home()).put(compiled).inHerd(name);
+        DagArchive archive = context.dags().put(compiled).inHerd(name);
         GoldenRun run =
                 new GoldenRun(context, archive, golden, register(name, warnings), "", parameters);
         report(test, new KeylessRun(run, secretStore, folder).run(), warnings);

@@ -2,7 +2,7 @@ package io.runink.audit.golden;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.QueryThreads;
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.service.Caller;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Error codes for golden tests, explained in {@code docs/errors/golden.md}. */
-public enum GoldenError implements ErrorCode {
+public enum GoldenError implements DeclaredError {
     NONE("001", ExitStatus.BAD_INPUT),
     INPUT_MISSING("002", ExitStatus.BAD_INPUT),
     UNREADABLE("003", ExitStatus.BAD_INPUT),
@@ -23,12 +23,15 @@ public enum GoldenError implements ErrorCode {
     THREADED_QUERY("007", ExitStatus.DONE),
     INTERRUPTED("008", ExitStatus.FINDINGS);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     GoldenError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-GOLDEN-" + number, ErrorType.USER, exit);
+    }
+
+    @Override
+    public Declaration declaration() {
+        return declaration;
     }
 
     /** Returns the result of work, or reports its interruption instead of the failure it caused. */
@@ -62,20 +65,5 @@ public enum GoldenError implements ErrorCode {
                                                     + variation.get(),
                                             "remove 'cpu' from @requires, or sum decimals")));
         }
-    }
-
-    @Override
-    public String code() {
-        return "RNK-GOLDEN-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
     }
 }

@@ -14,8 +14,8 @@ import io.runink.api.scenario.Tag;
 import io.runink.service.InputFile;
 import io.runink.service.golden.GoldenResult;
 import io.runink.service.golden.GoldenTests;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.registry.DagRegistry;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
@@ -111,7 +111,7 @@ public record GoldenRunner(
      * A temporary home has only the herd of an environment, and reads others from the workspace.
      */
     private void registerHerd(String name) {
-        String file = "herd/" + name + ".herd";
+        String file = HerdNames.file(name);
         Path path = context.workspace().root().resolve(file);
         if (context.kernel().temporary()
                 && !context.barn().image().herds().containsKey(name)
@@ -123,7 +123,7 @@ public record GoldenRunner(
 
     private GoldenResult run(
             GoldenCase test, DagCompiler.Compiled compiled, SortedMap<String, String> parameters) {
-        DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
+        DagArchive archive = context.dags().put(compiled);
         registerHerd(compiled.dag().herd());
         GoldenDirectory golden = new GoldenDirectory(test.path(), test.folder(), compiled.dag());
         try (TemporaryFolder folder = InternalRuns.scratch(context.kernel())) {

@@ -1,6 +1,7 @@
 package io.runink.compliance.file;
 
 import io.runink.service.provenance.Removal;
+import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -11,7 +12,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -166,11 +166,7 @@ public record FilteredFileCopy(Path file, boolean quoted) {
         if (now.equals(removal.before().sha256())
                 && Files.exists(staged)
                 && read.equals(identity(file))) {
-            Files.move(
-                    staged,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.rename(staged, file);
             return true;
         }
         Files.deleteIfExists(staged);

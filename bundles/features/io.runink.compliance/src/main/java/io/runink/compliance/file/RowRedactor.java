@@ -1,6 +1,7 @@
 package io.runink.compliance.file;
 
 import io.runink.json.Json;
+import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -9,7 +10,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,8 +80,7 @@ public final class RowRedactor {
             return new Blank(numbers, 0);
         }
         StagedCopy.finish(staged, file);
-        Files.move(
-                staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.rename(staged, file);
         return new Blank(numbers, fresh);
     }
 

@@ -151,7 +151,7 @@ public record ContractChanges(
 
     /** The DAGs with each version of the contract, by herd and version. */
     private Map<String, Set<String>> dags(BarnImage image, String id) {
-        DagStore store = new DagStore(context.kernel().home());
+        DagStore store = context.dags();
         Map<String, Set<String>> dags = new HashMap<>();
         for (String key : image.dags().keySet()) {
             String[] parts = key.split("/", 2);

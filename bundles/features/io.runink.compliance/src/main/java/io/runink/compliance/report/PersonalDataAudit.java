@@ -282,8 +282,11 @@ public record PersonalDataAudit(
                         context.workspace().root(),
                         by.scheme(sink) + "://" + files,
                         ROWS_MAX,
+                        "return false;",
                         CARD,
-                        Map.of());
+                        Map.of(),
+                        false,
+                        List.of());
         Map<String, Long> rows = new TreeMap<>();
         RowScan.Findings found = rowScan.get().scan(context.caller(), scan);
         if (!found.complete()) {

@@ -2,6 +2,7 @@ package io.runink.delivery.drift;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
@@ -118,7 +119,8 @@ public record TableAdoption(
     }
 
     private static Stream<String> reported(RunRecord run) {
-        return Stream.ofNullable(run.report()).flatMap(StoredSentences::tablesNotCopied);
+        RunReport report = run.report();
+        return report == null ? Stream.empty() : StoredSentences.tablesNotCopied(report);
     }
 
     /** Returns whether the table has been added or ignored since the run. */

@@ -23,7 +23,6 @@ import io.runink.service.plan.DataDifference;
 import io.runink.service.plan.DataDifference.DataVerdict;
 import io.runink.service.plan.DataDifference.SinkDifference;
 import io.runink.service.run.RunFilter;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -112,7 +111,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
         if (!old.completed()) {
             return result(DataVerdict.SKIPPED, "the old DAG failed: " + cause(old), List.of());
         }
-        new DagStore(context.kernel().home()).putScripts(archive.dag(), state.bundle().files());
+        context.dags().putScripts(archive.dag(), state.bundle().files());
         Path folder = scratch.resolve("new");
         // An apply discards the deployment's --input and --set.
         RunRequest request =

@@ -8,6 +8,7 @@ import io.runink.api.herd.Environment;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.herd.Herd;
 import io.runink.service.Revision;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.PlanChange;
 import io.runink.service.plan.PlanChange.PlanSubject;
@@ -30,7 +31,7 @@ final class EnvironmentChanges {
         Herd after = state.herd();
         Herd defined = state.bundle().definition();
         List<PlanChange> changes = new ArrayList<>();
-        String file = "herd/" + after.name() + ".herd";
+        String file = HerdNames.file(after.name());
         if (!state.image().herds().containsKey(after.name())) {
             String detail = defined == null ? "with the default settings" : "from " + file;
             changes.add(

@@ -9,6 +9,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
+import io.runink.service.herd.HerdNames;
 import io.runink.service.plan.ChangeError;
 import io.runink.service.plan.PlanService;
 import io.runink.service.plan.ProjectBundle;
@@ -99,7 +100,7 @@ public final class ProjectCompilation {
 
     private static @Nullable Herd definition(
             ServiceContext context, Supplier<HerdReader> herdReader, String herd) {
-        String name = "herd/" + herd + ".herd";
+        String name = HerdNames.file(herd);
         Path file = context.workspace().root().resolve(name);
         if (!Files.exists(file)) {
             return null;

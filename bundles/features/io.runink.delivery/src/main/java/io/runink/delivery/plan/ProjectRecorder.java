@@ -22,7 +22,7 @@ public final class ProjectRecorder {
     /** Stores, admits and records each DAG that is new or is bound to other datasets. */
     public static List<Problem> record(ProjectState state) {
         ServiceContext context = state.context();
-        DagStore store = new DagStore(context.kernel().home());
+        DagStore store = context.dags();
         List<Problem> warnings = new ArrayList<>();
         for (Target target : state.targets()) {
             if (!target.differs()) {

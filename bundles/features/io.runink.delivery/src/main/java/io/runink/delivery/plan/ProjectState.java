@@ -78,7 +78,7 @@ public final class ProjectState {
         this.prune = prune;
         this.image = context.platformBarn().image();
         this.herd = bundle.herd(image);
-        this.store = new DagStore(context.kernel().home());
+        this.store = context.dags();
         List<Problem> problems = ProjectBundle.nameProblems(bundle.members(), bundle.manual());
         if (!problems.isEmpty()) {
             throw new RuninkException(problems);

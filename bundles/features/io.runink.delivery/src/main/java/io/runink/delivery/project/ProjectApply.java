@@ -85,10 +85,7 @@ public record ProjectApply(ServiceContext context, Planning planning, ApplyReque
             DagArchive archive = DagStore.known(context, member.dag()).inHerd(bundle.herd());
             requests.computeIfAbsent(member.deployment(), _ -> new ArrayList<>())
                     .add(runRequest(archive, change, member));
-            scripts.put(
-                    member.dag(),
-                    new DagStore(context.kernel().home())
-                            .putScripts(archive.dag(), bundle.files()));
+            scripts.put(member.dag(), context.dags().putScripts(archive.dag(), bundle.files()));
             DagStore.publish(context.kernel(), context.files(), archive.dag(), member.dag());
         }
         scripts.values().removeIf(List::isEmpty);

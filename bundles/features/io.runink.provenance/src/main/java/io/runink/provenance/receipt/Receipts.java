@@ -17,7 +17,6 @@ import io.runink.service.provenance.ReceiptService.ReceiptSignature;
 import io.runink.service.provenance.ReceiptService.VerifiedOutput;
 import io.runink.service.run.RunFilter;
 import io.runink.service.run.RunPurpose;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.servicekit.file.AtomicFile;
@@ -77,7 +76,7 @@ public record Receipts(ServiceContext context, Supplier<DecisionLog> decisions) 
     }
 
     private @Nullable Dag dag(RunRecord run) {
-        Path jar = new DagStore(context.kernel().home()).jar(run.dagDigest());
+        Path jar = context.dags().jar(run.dagDigest());
         return Files.exists(jar)
                 ? context.value(context.compiler().open(jar.toString(), jar)).dag()
                 : null;

@@ -1,12 +1,12 @@
 package io.runink.provenance.row;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of row provenance; {@code docs/errors/why.md} explains each. */
-enum WhyError implements ErrorCode {
+enum WhyError implements DeclaredError {
     NOT_WRITTEN("001"),
     CHANGED("002"),
     NO_ROW("003"),
@@ -16,25 +16,15 @@ enum WhyError implements ErrorCode {
     NO_RUN("007"),
     NO_OUTPUT("008");
 
-    private final String number;
+    private final Declaration declaration;
 
     WhyError(String number) {
-        this.number = number;
+        declaration = new Declaration("RNK-WHY-" + number, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return "RNK-WHY-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -42,7 +32,7 @@ enum WhyError implements ErrorCode {
         return switch (this) {
             case NO_ROW -> ErrorCategory.NOT_FOUND;
             case CHANGED -> ErrorCategory.CONFLICT;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

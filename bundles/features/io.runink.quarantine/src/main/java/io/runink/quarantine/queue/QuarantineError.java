@@ -1,12 +1,12 @@
 package io.runink.quarantine.queue;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of repairing rejected rows; {@code docs/errors/quarantine.md} explains each. */
-public enum QuarantineError implements ErrorCode {
+public enum QuarantineError implements DeclaredError {
     /** No selected row is open. */
     NOTHING_OPEN("001", ExitStatus.BAD_INPUT),
     /** The queue does not contain the specified rows, rule or file. */
@@ -46,34 +46,22 @@ public enum QuarantineError implements ErrorCode {
     /** This node cannot decrypt corrections that a replaced output may need. */
     SEALED_CORRECTIONS("019", ExitStatus.RUN_FAILED);
 
-    private final String number;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     QuarantineError(String number, ExitStatus exit) {
-        this.number = number;
-        this.exit = exit;
+        declaration = new Declaration("RNK-QUARANTINE-" + number, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-QUARANTINE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
     public ErrorCategory category() {
         return switch (this) {
             case NOTHING_OPEN, SOURCE_CHANGED, OVERTAKEN, UNPUBLISHED -> ErrorCategory.CONFLICT;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

@@ -8,7 +8,6 @@ import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
@@ -90,7 +89,7 @@ public record RejectingRun(
 
     /** Returns the DAG; empty if it is no longer stored. */
     public Optional<Dag> dag() {
-        Path jar = new DagStore(context.kernel().home()).jar(run.dagDigest());
+        Path jar = context.dags().jar(run.dagDigest());
         return Files.exists(jar)
                 ? Optional.of(context.compiler().open(jar.toString(), jar).orThrow().dag())
                 : Optional.empty();

@@ -90,7 +90,7 @@ public record ForwardedRepair(ServiceContext context, RepairTarget target, Forwa
 
     private String publish(DagArchive archive) {
         try {
-            new DagStore(context.kernel().home()).put(archive);
+            context.dags().put(archive);
         } catch (IOException e) {
             throw AtomicFile.unreadable(archive.jar().toString(), e);
         }

@@ -18,6 +18,7 @@ import io.runink.service.registry.PipelineSource;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.AtomicFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,9 +138,12 @@ public record RepairTarget(
             if (!Files.exists(stored)) {
                 Ownership.createDirectories(DeadLetterQueue.folder(context.kernel()));
                 Path copy = stored.resolveSibling("." + run + ".adopting");
-                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-                Ownership.inherit(copy);
-                Files.move(copy, stored, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.replace(
+                        stored,
+                        copy,
+                        it ->
+                                Ownership.inherit(
+                                        Files.copy(file, it, StandardCopyOption.REPLACE_EXISTING)));
             } else if (Files.mismatch(stored, file) >= 0) {
                 throw QuarantineError.BAD_CORRECTION.exception(
                         "'" + file + "' has changed since run '" + run + "' wrote it",

@@ -1,11 +1,11 @@
 package io.runink.authoring.contract;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Lint codes for contract constructs that are valid but probably mistakes. */
-public enum ContractLintFinding implements ErrorCode {
+public enum ContractLintFinding implements DeclaredError {
     UNMASKED("RNK-CONTRACT-101", false),
     INEXACT_MONEY("RNK-CONTRACT-102", false),
     OPTIONAL_KEY("RNK-CONTRACT-103", false),
@@ -15,31 +15,21 @@ public enum ContractLintFinding implements ErrorCode {
     NO_OWNER("RNK-CONTRACT-107", true),
     NO_KEY("RNK-CONTRACT-108", true);
 
-    private final String code;
+    private final Declaration declaration;
     private final boolean advice;
 
     ContractLintFinding(String code, boolean advice) {
-        this.code = code;
         this.advice = advice;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.FINDINGS);
     }
 
     @Override
-    public String code() {
-        return code;
+    public Declaration declaration() {
+        return declaration;
     }
 
     /** Returns whether the finding is advisory and does not fail the command. */
     boolean advice() {
         return advice;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.FINDINGS;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.authoring.herd;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for herd definitions. */
-public enum HerdError implements ErrorCode {
+public enum HerdError implements DeclaredError {
     TOO_LARGE("RNK-HERD-001"),
     SYNTAX("RNK-HERD-002"),
     ID("RNK-HERD-003"),
@@ -13,24 +13,14 @@ public enum HerdError implements ErrorCode {
     VALUE("RNK-HERD-005"),
     NOT_SUPPORTED_YET("RNK-HERD-006");
 
-    private final String code;
+    private final Declaration declaration;
 
     HerdError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.authoring.odcs;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for contracts in formats other than Java. */
-public enum FormatError implements ErrorCode {
+public enum FormatError implements DeclaredError {
     SYNTAX("RNK-FORMAT-001"),
     VERSION("RNK-FORMAT-002"),
     MISSING_KEY("RNK-FORMAT-003"),
@@ -21,24 +21,14 @@ public enum FormatError implements ErrorCode {
     LOST("RNK-FORMAT-013"),
     AMBIGUOUS("RNK-FORMAT-014");
 
-    private final String code;
+    private final Declaration declaration;
 
     FormatError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,35 +1,25 @@
 package io.runink.authoring.policy;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for policy files. */
-public enum PolicyError implements ErrorCode {
+public enum PolicyError implements DeclaredError {
     SYNTAX("RNK-POLICY-001"),
     UNKNOWN_KEY("RNK-POLICY-002"),
     VALUE("RNK-POLICY-003"),
     UNKNOWN_ACTION("RNK-POLICY-004"),
     CONDITION("RNK-POLICY-005");
 
-    private final String code;
+    private final Declaration declaration;
 
     PolicyError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.compile.archive;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for invalid DAG files, documented in {@code docs/errors/dag.md}. */
-public enum DagError implements ErrorCode {
+public enum DagError implements DeclaredError {
     UNREADABLE("RNK-DAG-001"),
     NO_DAG("RNK-DAG-002"),
     TOO_LARGE("RNK-DAG-003"),
@@ -14,24 +14,14 @@ public enum DagError implements ErrorCode {
     FORMAT("RNK-DAG-006"),
     BROKEN("RNK-DAG-007");
 
-    private final String code;
+    private final Declaration declaration;
 
     DagError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.compile.diagnostic;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for scenario compilation, documented in {@code docs/errors/compile.md}. */
-public enum CompileError implements ErrorCode {
+public enum CompileError implements DeclaredError {
     SCENARIO_UNREADABLE("RNK-COMPILE-001"),
     NOT_UTF8("RNK-COMPILE-002"),
     TOO_LARGE("RNK-COMPILE-003"),
@@ -74,24 +74,14 @@ public enum CompileError implements ErrorCode {
     CHANGES("RNK-COMPILE-110"),
     PERSONAL_PARTITION("RNK-COMPILE-091");
 
-    private final String code;
+    private final Declaration declaration;
 
     CompileError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

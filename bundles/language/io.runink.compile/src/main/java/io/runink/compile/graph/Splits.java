@@ -122,9 +122,4 @@ public final class Splits {
         }
         return condition;
     }
-
-    /** Returns the conditions of all ports of a split. */
-    List<Condition> conditions(String split) {
-        return List.copyOf(splits.getOrDefault(split, new LinkedHashMap<>()).values());
-    }
 }

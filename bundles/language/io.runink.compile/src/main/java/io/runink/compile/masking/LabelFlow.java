@@ -8,7 +8,6 @@ import io.runink.compile.binding.Binding;
 import io.runink.compile.binding.StepArguments;
 import io.runink.compile.contract.Contracts;
 import io.runink.compile.typing.OutputColumn;
-import io.runink.compile.typing.StepCall;
 import io.runink.compile.typing.TypedVertex;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -203,7 +202,7 @@ public final class LabelFlow {
     private SequencedMap<String, PersonalDataPath> shaped(
             TypedVertex node, Binding.PluginStep step) {
         Contract output = contracts.get(node.output());
-        Set<String> masked = StepMasks.of(call(node, step), Map.of()).how().keySet();
+        Set<String> masked = StepMasks.of(node.call(step, contracts::get), Map.of()).how().keySet();
         SequencedMap<String, PersonalDataPath> out = new LinkedHashMap<>();
         for (OutputColumn column : node.columns()) {
             if (masked.contains(column.name())
@@ -220,14 +219,6 @@ public final class LabelFlow {
             }
         }
         return out;
-    }
-
-    private StepCall call(TypedVertex node, Binding.PluginStep step) {
-        return new StepCall(
-                step.step(),
-                node.vertex(),
-                step.arguments(),
-                node.inputs().stream().map(contracts::get).toList());
     }
 
     /**

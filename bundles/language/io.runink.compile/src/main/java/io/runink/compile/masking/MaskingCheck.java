@@ -12,7 +12,6 @@ import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.graph.Vertex;
 import io.runink.compile.typing.OutputColumn;
-import io.runink.compile.typing.StepCall;
 import io.runink.compile.typing.TypedVertex;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -224,7 +223,8 @@ public final class MaskingCheck {
         Map<String, Masking> out = new HashMap<>();
         Map<String, Masking> anyOut = new HashMap<>();
         Set<String> open = new HashSet<>();
-        Map<String, Masking> masks = masks(node, StepMasks.of(call(node, step), whole.by(node, 0)));
+        Map<String, Masking> masks =
+                masks(node, StepMasks.of(node.call(step, contracts::get), whole.by(node, 0)));
         for (OutputColumn column : node.columns()) {
             List<OutputColumn.Origin> marked =
                     column.origins().stream().filter(it -> marks(it.field())).toList();
@@ -302,14 +302,6 @@ public final class MaskingCheck {
 
     private boolean marks(Field field) {
         return MaskedPaths.marks(contracts, field);
-    }
-
-    private StepCall call(TypedVertex node, Binding.PluginStep step) {
-        return new StepCall(
-                step.step(),
-                node.vertex(),
-                step.arguments(),
-                node.inputs().stream().map(contracts::get).toList());
     }
 
     /** Checks that a declared contract marks a column derived from marked columns. */

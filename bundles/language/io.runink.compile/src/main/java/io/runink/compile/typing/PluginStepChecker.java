@@ -4,7 +4,6 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.RuleClass;
 import io.runink.api.dag.PythonStep;
-import io.runink.api.error.Location;
 import io.runink.api.plugin.StepParameter;
 import io.runink.api.plugin.StepShape;
 import io.runink.api.plugin.StepTrait;
@@ -217,7 +216,7 @@ public final class PluginStepChecker {
         }
         problems.add(
                 CompileError.NOT_OBTAINABLE,
-                contractPlace(call.vertex()),
+                TypeChecker.contractPlace(call.vertex()),
                 "'"
                         + call.vertex().name()
                         + "' must produce '"
@@ -226,13 +225,6 @@ public final class PluginStepChecker {
                         + missing,
                 "create these columns here or in an earlier step, or correct the contract");
         return Optional.empty();
-    }
-
-    private static Location contractPlace(Vertex vertex) {
-        return vertex.tag()
-                .argument("contract")
-                .map(Tag.Argument::place)
-                .orElse(vertex.tag().place());
     }
 
     /**

@@ -1,13 +1,11 @@
 package io.runink.compile.typing;
 
 import io.runink.api.contract.Contract;
-import io.runink.api.contract.Field;
 import io.runink.api.plugin.StepDescriptor;
 import io.runink.compile.binding.StepArguments;
 import io.runink.compile.diagnostic.SourceText;
 import io.runink.compile.graph.Vertex;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A plugin step together with everything that determines its output.
@@ -26,11 +24,6 @@ public record StepCall(
 
     public Contract input() {
         return inputs.getFirst();
-    }
-
-    /** Finds a column of the first input, or reports an error at the reference. */
-    public Optional<Field> column(SourceText name, ColumnCheck check) {
-        return check.column(name, input());
     }
 
     /** Returns the first value of a parameter, which must be present. */

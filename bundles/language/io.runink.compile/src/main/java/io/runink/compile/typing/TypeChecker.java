@@ -159,7 +159,7 @@ public final class TypeChecker {
                 step.output());
     }
 
-    private static Location contractPlace(Vertex vertex) {
+    static Location contractPlace(Vertex vertex) {
         return vertex.tag()
                 .argument("contract")
                 .map(Tag.Argument::place)

@@ -1,5 +1,6 @@
 package io.runink.compile.typing;
 
+import io.runink.api.contract.Contract;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PythonStep;
 import io.runink.api.scenario.Tag;
@@ -7,6 +8,7 @@ import io.runink.compile.binding.Binding;
 import io.runink.compile.graph.Vertex;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A vertex with its contracts.
@@ -54,5 +56,10 @@ public record TypedVertex(
     public Optional<Binding.PluginStep> plugged() {
         return binding.filter(Binding.PluginStep.class::isInstance)
                 .map(Binding.PluginStep.class::cast);
+    }
+
+    public StepCall call(Binding.PluginStep step, Function<String, Contract> contracts) {
+        return new StepCall(
+                step.step(), vertex, step.arguments(), inputs.stream().map(contracts).toList());
     }
 }

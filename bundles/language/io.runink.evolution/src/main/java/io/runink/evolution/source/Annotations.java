@@ -5,6 +5,7 @@ import io.runink.api.contract.Action;
 import io.runink.api.contract.Budget;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,32 +35,10 @@ final class Annotations {
 
     private Annotations() {}
 
-    /** Returns a Java string literal. */
-    static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append(c);
-            } else if ((c >= ' ' && c < 0x7F) || Character.isLetterOrDigit(c)) {
-                quoted.append(c);
-            } else {
-                // Use octal: Java would translate a Unicode escape for a line feed before lexing.
-                quoted.append(
-                        c < ' '
-                                ? String.format("\\%03o", (int) c)
-                                : String.format("\\u%04x", (int) c));
-            }
-        }
-        return quoted.append('"').toString();
-    }
-
     static String list(List<String> texts) {
         return texts.size() == 1
-                ? quoted(texts.getFirst())
-                : texts.stream()
-                        .map(Annotations::quoted)
-                        .collect(Collectors.joining(", ", "{", "}"));
+                ? JavaText.literal(texts.getFirst())
+                : texts.stream().map(JavaText::literal).collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** Returns a column's annotations other than rules. */
@@ -72,9 +51,9 @@ final class Annotations {
         if (mask != null) {
             List<String> arguments = new ArrayList<>(List.of("value = Masking." + mask.name()));
             Optional.ofNullable(field.maskKey())
-                    .ifPresent(it -> arguments.add("key = " + quoted(it)));
+                    .ifPresent(it -> arguments.add("key = " + JavaText.literal(it)));
             Optional.ofNullable(field.maskTo())
-                    .ifPresent(it -> arguments.add("to = " + quoted(it)));
+                    .ifPresent(it -> arguments.add("to = " + JavaText.literal(it)));
             if (!field.reveal().isEmpty()) {
                 arguments.add("reveal = " + list(field.reveal()));
             }
@@ -83,7 +62,8 @@ final class Annotations {
         if (!field.missing().isEmpty()) {
             marks.add("@Missing(" + list(field.missing()) + ")");
         }
-        Optional.ofNullable(field.was()).ifPresent(it -> marks.add("@Was(" + quoted(it) + ")"));
+        Optional.ofNullable(field.was())
+                .ifPresent(it -> marks.add("@Was(" + JavaText.literal(it) + ")"));
         return marks;
     }
 
@@ -105,7 +85,7 @@ final class Annotations {
                     "@OnViolation(value = Action."
                             + rule.action().name()
                             + ", rule = "
-                            + quoted(rule.name())
+                            + JavaText.literal(rule.name())
                             + ")");
         }
         Budget budget = rule.budget();
@@ -118,7 +98,7 @@ final class Annotations {
                 bounds.add("maxPercent = " + budget.maxPercent());
             }
             bounds.add("minSample = " + budget.minSample());
-            bounds.add("rule = " + quoted(rule.name()));
+            bounds.add("rule = " + JavaText.literal(rule.name()));
             all.add("@Budget(" + String.join(", ", bounds) + ")");
         }
         return Optional.of(all);
@@ -130,16 +110,16 @@ final class Annotations {
             case "cel" ->
                     Optional.of(
                             "@Check(id = "
-                                    + quoted(rule.name())
+                                    + JavaText.literal(rule.name())
                                     + ", value = "
-                                    + quoted(rule.value("value"))
+                                    + JavaText.literal(rule.value("value"))
                                     + ")");
             case "sql" ->
                     Optional.of(
                             "@Sql(id = "
-                                    + quoted(rule.name())
+                                    + JavaText.literal(rule.name())
                                     + ", value = "
-                                    + quoted(rule.value("value"))
+                                    + JavaText.literal(rule.value("value"))
                                     + ")");
             case "aggregate" -> Optional.of(aggregate(rule));
             case "format" -> Optional.of("@Format(Formats." + rule.value("value") + ")");
@@ -164,7 +144,7 @@ final class Annotations {
         StringBuilder text =
                 new StringBuilder("@Aggregate(value = ")
                         .append(
-                                quoted(
+                                JavaText.literal(
                                         rule.value("function")
                                                 + "("
                                                 + rule.columns().getFirst()
@@ -172,8 +152,11 @@ final class Annotations {
         for (String bound : List.of("min", "max")) {
             rule.parameters().getOrDefault(bound, List.of()).stream()
                     .filter(it -> !it.isEmpty())
-                    .forEach(
-                            it -> text.append(", ").append(bound).append(" = ").append(quoted(it)));
+                    .forEach(it ->
+                            text.append(", ")
+                                    .append(bound)
+                                    .append(" = ")
+                                    .append(JavaText.literal(it)));
         }
         return text.append(')').toString();
     }

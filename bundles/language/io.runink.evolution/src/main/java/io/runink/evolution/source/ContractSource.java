@@ -5,11 +5,11 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.FieldPath;
 import io.runink.api.contract.Rule;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,12 +88,12 @@ public final class ContractSource {
         List<String> marks = new ArrayList<>();
         marks.add(
                 "@Contract(id = "
-                        + Annotations.quoted(contract.id())
+                        + JavaText.literal(contract.id())
                         + ", version = "
-                        + Annotations.quoted(contract.version())
+                        + JavaText.literal(contract.version())
                         + (contract.owner().isEmpty()
                                 ? ""
-                                : ", owner = " + Annotations.quoted(contract.owner()))
+                                : ", owner = " + JavaText.literal(contract.owner()))
                         + ")");
         step("Decodes", contract.decodes(), marks);
         step("Validates", contract.validates(), marks);
@@ -102,9 +102,9 @@ public final class ContractSource {
                 .forEach((name, value) ->
                         marks.add(
                                 "@Label(name = "
-                                        + Annotations.quoted(name)
+                                        + JavaText.literal(name)
                                         + ", value = "
-                                        + Annotations.quoted(value)
+                                        + JavaText.literal(value)
                                         + ")"));
         for (Rule rule : contract.rules()) {
             if (!written.contains(rule.id()) && !rule.kind().equals("type")) {
@@ -120,7 +120,7 @@ public final class ContractSource {
 
     private static void step(String annotation, @Nullable String step, List<String> marks) {
         if (step != null) {
-            marks.add("@" + annotation + "(" + Annotations.quoted(step) + ")");
+            marks.add("@" + annotation + "(" + JavaText.literal(step) + ")");
         }
     }
 
@@ -133,9 +133,9 @@ public final class ContractSource {
             List<String> words = new ArrayList<>();
             String source = field.sourceName();
             if (source != null) {
-                words.add("@Name(" + Annotations.quoted(source) + ")");
-            } else if (!column(field.component()).equals(field.name())) {
-                words.add("@Name(" + Annotations.quoted(field.name()) + ")");
+                words.add("@Name(" + JavaText.literal(source) + ")");
+            } else if (!JavaText.column(field.component()).equals(field.name())) {
+                words.add("@Name(" + JavaText.literal(field.name()) + ")");
             }
             words.addAll(Annotations.marks(field));
             if (field.jsonOf() != null) {
@@ -234,12 +234,5 @@ public final class ContractSource {
         records.remove(name);
         records.put(name, "record " + name + "(\n" + body + ") {}\n");
         return name;
-    }
-
-    /** Returns the default column name for a component. */
-    private static String column(String component) {
-        return component
-                .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
-                .toLowerCase(Locale.ROOT);
     }
 }

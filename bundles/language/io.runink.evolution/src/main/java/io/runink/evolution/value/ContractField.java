@@ -42,10 +42,6 @@ public record ContractField(FieldPath path, Field field, List<Rule> rules) {
         return field.type();
     }
 
-    DataType.Kind kind() {
-        return field.type().kind();
-    }
-
     /** Returns whether a value is required. */
     public boolean required() {
         return rules.stream().anyMatch(it -> it.kind().equals("required"));

@@ -1,11 +1,11 @@
 package io.runink.synth.error;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for data generation, explained in {@code docs/errors/synth.md}. */
-public enum SynthError implements ErrorCode {
+public enum SynthError implements DeclaredError {
     /** The scenario has several sources, and the file does not identify one. */
     SOURCE_UNCLEAR("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** The source's scheme is not a format that synth can write. */
@@ -41,28 +41,14 @@ public enum SynthError implements ErrorCode {
     /** A dataset rule cannot be satisfied with this number of rows. */
     DATASET("017", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     SynthError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-SYNTH-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-SYNTH-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

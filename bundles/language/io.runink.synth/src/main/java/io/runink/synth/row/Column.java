@@ -73,10 +73,6 @@ public final class Column {
                 .findFirst();
     }
 
-    Contract contract() {
-        return contract;
-    }
-
     public Field field() {
         return field;
     }

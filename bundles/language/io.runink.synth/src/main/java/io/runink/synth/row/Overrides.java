@@ -23,11 +23,6 @@ public record Overrides(List<Cell> cells, boolean explicitNull) {
         cells = List.copyOf(cells);
     }
 
-    /** Creates overrides for a single column. */
-    static Overrides of(Column column, @Nullable String text, boolean explicitNull) {
-        return new Overrides(List.of(new Cell(column, text)), explicitNull);
-    }
-
     boolean touches(Column column) {
         return cells.stream().anyMatch(it -> it.column() == column);
     }

@@ -5,7 +5,7 @@ package io.runink.json.rows;
  * Jackson only locates, validates and skips the string, so even a very large string needs no more
  * memory than its own size.
  */
-final class JsonStringDecoder {
+public final class JsonStringDecoder {
 
     private final byte[] bytes;
     private final int end;
@@ -17,7 +17,7 @@ final class JsonStringDecoder {
      * @param start the offset after the opening quote
      * @param end the offset of the end of the record
      */
-    JsonStringDecoder(byte[] bytes, int start, int end) {
+    public JsonStringDecoder(byte[] bytes, int start, int end) {
         this.bytes = bytes;
         this.at = start;
         this.end = end;
@@ -39,6 +39,18 @@ final class JsonStringDecoder {
             return true;
         }
         into.clear();
+        return append(from, into);
+    }
+
+    /** Appends the decoded string. Returns false if it is not valid Unicode. */
+    public boolean appendTo(Utf8Buffer into) {
+        int from = at;
+        plain();
+        return append(from, into);
+    }
+
+    private boolean append(int start, Utf8Buffer into) {
+        int from = start;
         into.put(bytes, from, at - from);
         while (at < end && bytes[at] == '\\') {
             if (!escape(into)) {
@@ -51,7 +63,7 @@ final class JsonStringDecoder {
         return true;
     }
 
-    private boolean escape(ValueBytes into) {
+    private boolean escape(Utf8Buffer into) {
         if (at + 1 >= end) {
             return false;
         }
@@ -71,7 +83,7 @@ final class JsonStringDecoder {
         return true;
     }
 
-    private boolean unicode(ValueBytes into) {
+    private boolean unicode(Utf8Buffer into) {
         int unit = hex();
         if (unit < 0 || Character.isLowSurrogate((char) unit)) {
             return false;

@@ -3,7 +3,7 @@ package io.runink.json.rows;
 import java.util.Arrays;
 
 /** The UTF-8 bytes of one value, either in an internal buffer or in a range of another array. */
-public final class ValueBytes {
+public final class ValueBytes implements Utf8Buffer {
 
     /** An internal buffer larger than this is released before the next value. */
     private static final int KEPT_MAX = 1 << 20;
@@ -46,12 +46,14 @@ public final class ValueBytes {
         length = count;
     }
 
-    void put(byte value) {
+    @Override
+    public void put(byte value) {
         reserve(1);
         own[length++] = value;
     }
 
-    void put(byte[] from, int offset, int count) {
+    @Override
+    public void put(byte[] from, int offset, int count) {
         reserve(count);
         System.arraycopy(from, offset, own, length, count);
         length += count;
@@ -63,26 +65,6 @@ public final class ValueBytes {
         for (int i = offset; i < offset + count; i++) {
             own[length++] = (byte) text[i];
         }
-    }
-
-    /** Appends a code point, which must not be a surrogate. */
-    void putCodePoint(int codePoint) {
-        reserve(4);
-        if (codePoint < 0x80) {
-            own[length++] = (byte) codePoint;
-            return;
-        }
-        if (codePoint < 0x800) {
-            own[length++] = (byte) (0xC0 | (codePoint >> 6));
-        } else if (codePoint < 0x10000) {
-            own[length++] = (byte) (0xE0 | (codePoint >> 12));
-            own[length++] = (byte) (0x80 | ((codePoint >> 6) & 0x3F));
-        } else {
-            own[length++] = (byte) (0xF0 | (codePoint >> 18));
-            own[length++] = (byte) (0x80 | ((codePoint >> 12) & 0x3F));
-            own[length++] = (byte) (0x80 | ((codePoint >> 6) & 0x3F));
-        }
-        own[length++] = (byte) (0x80 | (codePoint & 0x3F));
     }
 
     private void reserve(int more) {

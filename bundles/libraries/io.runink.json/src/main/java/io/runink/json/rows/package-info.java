@@ -1,6 +1,6 @@
 /** Reads a dataset's JSON objects as rows, column by column, without copying values if possible. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.json.rows;
 

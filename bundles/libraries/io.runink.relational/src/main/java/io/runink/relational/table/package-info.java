@@ -1,6 +1,6 @@
 /** Options, schema changes and load modes of sinks that write tables. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.relational.table;
 

@@ -1,6 +1,6 @@
 /** The kinds of files in a home. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.support.home;
 

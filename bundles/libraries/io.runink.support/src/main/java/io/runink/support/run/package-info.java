@@ -1,6 +1,6 @@
 /** Internal values that services, agents and slices exchange about a run. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.support.run;
 

@@ -45,7 +45,7 @@ public final class PipelineState {
      */
     public static List<PipelineState> visible(ServiceContext context, String herd) {
         context.files().require(FileKind.DAGS, FileKind.LINEAGE);
-        DagStore store = new DagStore(context.kernel().home());
+        DagStore store = context.dags();
         Map<String, PipelineState> all = new TreeMap<>();
         Function<String, PipelineState> state =
                 key -> all.computeIfAbsent(key, _ -> new PipelineState(key, store));

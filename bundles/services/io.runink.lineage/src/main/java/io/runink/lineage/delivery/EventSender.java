@@ -134,10 +134,6 @@ final class EventSender {
                 : Json.read(last.getBytes(StandardCharsets.UTF_8), Kind.class).job().namespace();
     }
 
-    int waiting() {
-        return waiting.size();
-    }
-
     /**
      * Delivers pending events until none remain or one must be retried.
      *

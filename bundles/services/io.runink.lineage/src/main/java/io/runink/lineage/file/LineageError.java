@@ -1,39 +1,25 @@
 package io.runink.lineage.file;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for storing and delivering lineage. */
-public enum LineageError implements ErrorCode {
+public enum LineageError implements DeclaredError {
     NOT_WRITTEN("001", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     BAD_RUN_ID("002", ErrorType.INTERNAL, ExitStatus.DEFECT),
     NOT_READ("003", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     GIVEN_UP("004", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),
     NO_SECRET("005", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     LineageError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-LINEAGE-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-LINEAGE-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

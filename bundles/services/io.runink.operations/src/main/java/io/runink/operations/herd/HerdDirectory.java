@@ -10,12 +10,12 @@ import io.runink.service.herd.HerdService.InboxFile;
 import io.runink.service.herd.HerdService.InboxListing;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
+import io.runink.support.AtomicFiles;
 import io.runink.support.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,11 +69,7 @@ public final class HerdDirectory {
             }
             // The log gets the digest, because a file can be named after a person.
             context.requireChange(Action.RUN_START, herd.name(), "file:" + digest);
-            Files.move(
-                    part,
-                    target,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.rename(part, target);
             return new HerdFile(
                     herd.name(), workspace.relativize(target).toString(), bytes, digest);
         } catch (IOException e) {

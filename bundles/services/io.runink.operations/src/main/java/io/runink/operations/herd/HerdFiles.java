@@ -2,6 +2,7 @@ package io.runink.operations.herd;
 
 import io.runink.api.herd.Herd;
 import io.runink.json.Json;
+import io.runink.service.herd.HerdNames;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +17,13 @@ public final class HerdFiles {
 
     private HerdFiles() {}
 
-    /** Returns the path of a herd's file, relative to the workspace. */
-    public static String path(String herd) {
-        return "herd/" + herd + ".herd";
-    }
-
     public static String text(Herd herd) {
         return new HerdFiles().render(herd);
     }
 
     private String render(Herd herd) {
         text.append("# Apply changes with: runi herd apply ")
-                .append(path(herd.name()))
+                .append(HerdNames.file(herd.name()))
                 .append('\n');
         set("id", herd.name());
         set("weight", herd.parts());

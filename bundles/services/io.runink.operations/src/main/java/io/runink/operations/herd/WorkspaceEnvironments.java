@@ -11,6 +11,7 @@ import io.runink.api.herd.EnvironmentReader;
 import io.runink.api.herd.Herd;
 import io.runink.api.herd.HerdReader;
 import io.runink.api.herd.IsolationLevel;
+import io.runink.service.herd.HerdNames;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.Admissions;
 import io.runink.servicekit.file.EnvironmentFiles;
@@ -34,10 +35,6 @@ public record WorkspaceEnvironments(
         context.workspace().requireLocal("an environment file");
     }
 
-    public List<String> names() {
-        return EnvironmentFile.names(context.workspace().root());
-    }
-
     public EnvironmentFile read(String name) {
         return new EnvironmentFiles(context.caller(), context.plugins(), environmentReader.get())
                 .read(name);
@@ -55,7 +52,7 @@ public record WorkspaceEnvironments(
         if (known != null) {
             return known;
         }
-        String name = HerdFiles.path(file.herd());
+        String name = HerdNames.file(file.herd());
         Path path = context.workspace().root().resolve(name);
         if (Files.notExists(path)) {
             return Herd.named(file.herd()).accepting(isolation(launcher.get())).reusingSlices();
@@ -78,7 +75,7 @@ public record WorkspaceEnvironments(
 
     /** Stores a herd, and warns if that creates one that no file defines. */
     private void put(Herd herd, EnvironmentFile file) {
-        String name = HerdFiles.path(herd.name());
+        String name = HerdNames.file(herd.name());
         boolean known = image().herds().containsKey(herd.name());
         context.barn().submit(new BarnCommand.PutHerd(herd));
         if (!known && Files.notExists(context.workspace().root().resolve(name))) {

@@ -183,7 +183,7 @@ public final class WorkspaceInitializer {
 
     /** Returns the file that defines the herd. */
     public Path definition() {
-        return folder.resolve("herd").resolve(herd + ".herd");
+        return folder.resolve(HerdNames.file(herd));
     }
 
     /** Creates the files and directories that do not exist. */
@@ -252,7 +252,7 @@ public final class WorkspaceInitializer {
         // An existing environment has chosen its own herd.
         if (Files.notExists(folder.resolve(file))) {
             files.put(
-                    Path.of(HerdFiles.path(development)),
+                    Path.of(HerdNames.file(development)),
                     forHerd(DEFINITION + (odcs ? ODCS_DEFAULT : ""), development));
         }
     }

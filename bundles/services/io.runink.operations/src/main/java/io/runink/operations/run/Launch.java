@@ -185,7 +185,8 @@ public final class Launch {
         } while (started < pipelines.size() && last.status().equals(RunStatus.COMPLETED.text()));
         return new LaunchResult(
                 last,
-                pipelines.stream().skip(started).map(it -> it.archive().dag().scenario()).toList());
+                pipelines.stream().skip(started).map(it -> it.archive().dag().scenario()).toList(),
+                null);
     }
 
     private RunResult run(ExecutablePipeline pipeline, LaunchObserver observer) {

@@ -4,11 +4,11 @@ import io.runink.api.barn.SharedSettings;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.HomeSettings;
 import io.runink.service.ServiceError;
+import io.runink.support.AtomicFiles;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,8 +37,10 @@ record SharedFiles(Path home, HomeReplica replica) {
                     () -> {
                         Files.createDirectories(file.resolveSibling(""));
                         Path partial = file.resolveSibling(added.getKey() + ".writing");
-                        source.export(added.getValue(), added.getKey(), partial);
-                        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                        AtomicFiles.replace(
+                                file,
+                                partial,
+                                it -> source.export(added.getValue(), added.getKey(), it));
                     });
         }
     }

@@ -68,9 +68,9 @@ final class ClusterSettingsTest {
         assertThat(show(n1, FILE, null).overrides()).containsExactly(new NodeValue("n3", 7));
         assertThatThrownBy(() -> set(n1, "1", "n9")).hasMessageContaining("RNK-CLI-043");
 
-        config(n1).unset(n1.bench.caller(), new ResetSetting(FILE, "batch-rows", "n3"));
+        config(n1).unset(n1.bench.caller(), new ResetSetting(FILE, "batch-rows", "n3", null));
         assertThat(values(ROWS)).containsOnly("100");
-        config(n3).unset(n3.bench.caller(), new ResetSetting(FILE, "batch-rows", null));
+        config(n3).unset(n3.bench.caller(), new ResetSetting(FILE, "batch-rows", null, null));
         assertThat(values(ROWS)).containsOnly("");
         assertThat(show(n1, FILE, null).source()).isEqualTo("default");
     }
@@ -84,7 +84,7 @@ final class ClusterSettingsTest {
 
         assertThat(show(n2, FILE, "").value()).isEqualTo(100);
         assertThat(n3.values).containsKeys(ROWS, "engine/big");
-        config(n1).unset(n1.bench.caller(), new ResetSetting(FILE, "batch-rows", ""));
+        config(n1).unset(n1.bench.caller(), new ResetSetting(FILE, "batch-rows", "", null));
         engines.remove(n1.bench.caller(), new EngineName("big", ""));
         assertThat(n3.values).isEmpty();
     }
@@ -216,7 +216,7 @@ final class ClusterSettingsTest {
         nodes.remove(n3);
         syncAll();
         assertThat(shared().facts().keySet()).noneMatch(it -> it.contains("n3"));
-        engines.remove(n1.bench.caller(), new EngineName("big"));
+        engines.remove(n1.bench.caller(), new EngineName("big", null));
         assertThat(values("engine/big")).containsOnly("");
     }
 
@@ -278,7 +278,10 @@ final class ClusterSettingsTest {
     }
 
     private static void set(SettingsNode node, String rows, @Nullable String target) {
-        config(node).set(node.bench.caller(), new ChangeSetting(FILE, "batch-rows", rows, target));
+        config(node)
+                .set(
+                        node.bench.caller(),
+                        new ChangeSetting(FILE, "batch-rows", rows, target, null));
     }
 
     private static Setting show(SettingsNode node, String service, @Nullable String target) {

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public final class Admission {
 
     private final ServiceContext context;
-    private final Supplier<ContractComparer> comparer;
+
     private final Dag dag;
     private final String digest;
     private final boolean proposing;
@@ -72,7 +72,7 @@ public final class Admission {
             String digest,
             boolean proposing) {
         this.context = context;
-        this.comparer = comparer;
+
         this.dag = dag;
         this.digest = digest;
         this.proposing = proposing;
@@ -381,7 +381,7 @@ public final class Admission {
         }
         String deployed = deployment.get().dagDigest();
         context.files().requestDag(deployed);
-        Path jar = new DagStore(context.kernel().home()).jar(deployed);
+        Path jar = context.dags().jar(deployed);
         return context.compiler().open(deployed, jar) instanceof Outcome.Done<DagArchive> done
                 ? Optional.of(SinkMasks.ofScenario(done.value().dag()).after(List.of()))
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package io.runink.registry.dag;
 
+import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -13,12 +14,17 @@ import io.runink.api.lineage.PipelineEvents;
 import io.runink.json.ContractHash;
 import io.runink.registry.contract.Admission;
 import io.runink.registry.contract.Destination;
+import io.runink.service.InputFile;
+import io.runink.service.ProblemDetail;
 import io.runink.service.ServiceError;
 import io.runink.service.registry.DagRegistry;
 import io.runink.service.registry.DagRegistry.Registration;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.deploy.DagConfinement;
+import io.runink.servicekit.file.AtomicFile;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -136,5 +142,42 @@ public final class DagRecorder {
     /** Omits inferred contracts, which belong to one DAG only. */
     private static List<Contract> declared(Dag dag) {
         return dag.contracts().stream().filter(it -> !it.inferred()).toList();
+    }
+
+    /** Records a DAG that was compiled elsewhere. */
+    public static DagRegistry.RecordedDag upload(
+            ServiceContext context,
+            Supplier<ContractComparer> comparer,
+            Supplier<PipelineEvents> events,
+            DagRegistry.DagUpload request) {
+        InputFile file = request.file();
+        DagArchive archive = context.value(context.compiler().open(file.name(), file.path()));
+        if (!request.digest().isEmpty() && !request.digest().equals(archive.digest())) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "the file has digest '"
+                            + archive.digest()
+                            + "', expected '"
+                            + request.digest()
+                            + "'",
+                    "upload it again; it may have changed or been truncated");
+        }
+        Dag dag = archive.dag().inHerd(context.caller().herd());
+        String herd = dag.herd();
+        if (!context.barn().image().herds().containsKey(herd)) {
+            throw ServiceError.HERD_UNKNOWN.exception(
+                    "herd '" + herd + "' is not registered in this home", "see 'runi herd list'");
+        }
+        context.require(Action.CONTRACT_WRITE, herd);
+        DagConfinement.confine(context, dag, true);
+        try {
+            context.dags().put(archive);
+        } catch (IOException e) {
+            throw AtomicFile.unreadable(file.name(), e);
+        }
+        List<Problem> warnings =
+                register(context, comparer, events, dag, archive.digest()).warnings();
+        context.caller().listener().warn(warnings);
+        return new DagRegistry.RecordedDag(
+                archive.digest(), herd, dag.scenario(), ProblemDetail.of(warnings));
     }
 }

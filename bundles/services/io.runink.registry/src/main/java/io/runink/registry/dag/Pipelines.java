@@ -68,7 +68,7 @@ public record Pipelines(ServiceContext context) {
                         : List.of(scenario.name());
         List<CompiledScenario> compiled =
                 names.stream().map(it -> compile(scenario.named(it))).toList();
-        DagStore store = new DagStore(context.kernel().home());
+        DagStore store = context.dags();
         return compiled.stream()
                 .map(it -> new ExecutablePipeline(store.put(it.compiled()), it.warnings()))
                 .toList();

@@ -6,7 +6,6 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.error.Outcome;
 import io.runink.api.evolution.ContractComparer;
 import io.runink.service.registry.ContractDifferences.AffectedPipeline;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.BrokenPipelines;
 import io.runink.support.home.FileKind;
@@ -47,7 +46,7 @@ final class AffectedPipelines {
             if (!herd.isEmpty() && !herd.equals(key[0])) {
                 continue;
             }
-            Path jar = new DagStore(context.kernel().home()).jar(key[1]);
+            Path jar = context.dags().jar(key[1]);
             if (Files.exists(jar)
                     && context.compiler().open(key[1], jar)
                             instanceof Outcome.Done<DagArchive> archive) {
@@ -82,7 +81,7 @@ final class AffectedPipelines {
     private FileTime age(String key) {
         try {
             return Files.getLastModifiedTime(
-                    new DagStore(context.kernel().home()).jar(key.substring(key.indexOf('/') + 1)));
+                    context.dags().jar(key.substring(key.indexOf('/') + 1)));
         } catch (IOException e) {
             // This node does not store the DAG.
             return FileTime.fromMillis(0);

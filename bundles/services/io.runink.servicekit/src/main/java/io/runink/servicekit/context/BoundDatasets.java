@@ -58,23 +58,7 @@ public record BoundDatasets(
     /** Returns a pipeline whose sources have the selected parts, for analysis only. */
     public Dag selecting(Dag dag) {
         List<Node> nodes = dag.nodes().stream().map(this::selecting).toList();
-        return nodes.equals(dag.nodes())
-                ? dag
-                : new Dag(
-                        dag.format(),
-                        dag.scenario(),
-                        dag.herd(),
-                        dag.labels(),
-                        dag.contracts(),
-                        nodes,
-                        dag.edges(),
-                        dag.requirements(),
-                        dag.sources(),
-                        dag.policy(),
-                        dag.authorities(),
-                        dag.proposal(),
-                        dag.placement(),
-                        dag.parameters());
+        return nodes.equals(dag.nodes()) ? dag : dag.with(dag.labels(), nodes, dag.authorities());
     }
 
     private Node selecting(Node node) {

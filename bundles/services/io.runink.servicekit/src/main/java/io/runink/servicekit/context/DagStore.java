@@ -123,7 +123,7 @@ public final class DagStore {
 
     /** Returns a pipeline; empty if this home does not have it, or cannot read its format. */
     public static Optional<Dag> ifStored(ServiceContext context, String digest) {
-        Path jar = new DagStore(context.kernel().home()).jar(digest);
+        Path jar = context.dags().jar(digest);
         return Files.exists(jar)
                         && context.compiler().open(digest, jar)
                                 instanceof Outcome.Done<DagArchive> opened

@@ -97,6 +97,10 @@ public final class ServiceContext {
         return new ServiceStore(services, who());
     }
 
+    public DagStore dags() {
+        return new DagStore(kernel().home());
+    }
+
     public ServiceContext as(Principal other) {
         return new ServiceContext(services, caller.as(other));
     }

@@ -12,7 +12,6 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRequest;
 import io.runink.json.Json;
 import io.runink.service.preview.DatasetProfile;
-import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.AtomicFile;
@@ -265,7 +264,7 @@ public final class AdHocPipeline {
                         FunctionArguments.bind(
                                 context.compiler(), compiled, arguments, scratch.path());
             }
-            DagArchive archive = new DagStore(context.kernel().home()).put(compiled);
+            DagArchive archive = context.dags().put(compiled);
             try {
                 RunReport report = run(archive, scratch.path());
                 return new Result(archive.dag(), read(out), report);

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,11 +73,7 @@ public final class AtomicFile implements AutoCloseable {
             throw new IllegalStateException("'" + named + "' is already committed or closed");
         }
         try {
-            Files.move(
-                    part,
-                    target,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.rename(part, target);
             staged = null;
         } catch (IOException e) {
             throw unwritable(named, e);

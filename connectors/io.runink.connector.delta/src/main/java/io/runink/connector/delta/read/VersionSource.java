@@ -3,6 +3,7 @@ package io.runink.connector.delta.read;
 import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
 import io.runink.connector.delta.table.DeltaTable;
 import io.runink.connector.delta.table.TableAccess;
+import io.runink.relational.table.FileRows;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
@@ -10,7 +11,6 @@ import io.runink.spi.connector.SplitSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
@@ -71,7 +71,10 @@ public final class VersionSource implements SplitSource {
                 vector == null
                         ? _ -> false
                         : table.explained(() -> table.deleted(vector))::contains;
-        Map<Integer, byte[]> constants = table.explained(() -> columns.constants(file));
+        List<FileRows.Constant> constants =
+                table.explained(() -> columns.constants(file)).entrySet().stream()
+                        .map(it -> new FileRows.Constant(it.getKey(), it.getValue()))
+                        .toList();
         InputStream input = table.files().open(file.name(), file.size());
         FileName name = FileName.of(table, file);
         SourceReader reader =
@@ -87,7 +90,7 @@ public final class VersionSource implements SplitSource {
                 name,
                 reader,
                 input,
-                it -> new FileRows(it, constants, deleted, (first + split) * POSITIONS));
+                it -> new FileRows(it, () -> constants, deleted, (first + split) * POSITIONS));
     }
 
     @Override

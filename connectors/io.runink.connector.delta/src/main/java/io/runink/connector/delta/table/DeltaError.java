@@ -1,11 +1,11 @@
 package io.runink.connector.delta.table;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of the Delta Lake connector. */
-public enum DeltaError implements ErrorCode {
+public enum DeltaError implements DeclaredError {
     /** The URI or an option is invalid, or an option is missing. */
     OPTION("RNK-DELTA-001", ErrorType.USER),
     /** There is no table at the URI. */
@@ -31,26 +31,18 @@ public enum DeltaError implements ErrorCode {
     /** A run has written more files than one commit can hold. */
     TOO_MANY_FILES("RNK-DELTA-012", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     DeltaError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

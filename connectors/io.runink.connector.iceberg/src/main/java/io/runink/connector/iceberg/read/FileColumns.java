@@ -4,6 +4,7 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.connector.iceberg.table.IcebergError;
+import io.runink.relational.table.FileRows.Constant;
 import io.runink.spi.connector.SourceColumns;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,13 +35,6 @@ final class FileColumns implements SourceColumns {
     private final @Nullable NameMapping names;
     private List<Constant> constants = List.of();
     private boolean numbered;
-
-    /**
-     * The constant value of a column that is missing from a file.
-     *
-     * @param place the column's index in the contract
-     */
-    record Constant(int place, byte[] text) {}
 
     /** Creates the matcher. {@code names} is the table's name mapping for files without IDs. */
     FileColumns(

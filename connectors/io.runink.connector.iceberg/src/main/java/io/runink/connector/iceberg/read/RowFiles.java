@@ -3,6 +3,7 @@ package io.runink.connector.iceberg.read;
 import io.runink.api.contract.Contract;
 import io.runink.connector.iceberg.table.ParquetFiles;
 import io.runink.connector.iceberg.table.TableFiles;
+import io.runink.relational.table.FileRows;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceReader;
@@ -137,7 +138,7 @@ public final class RowFiles {
 
         @Override
         public boolean read(RowBatch batch) throws IOException {
-            return reader.read(new FileRows(batch, columns, deleted, before));
+            return reader.read(new FileRows(batch, columns::constants, deleted, before));
         }
 
         @Override

@@ -1,11 +1,11 @@
 package io.runink.connector.iceberg.table;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing an Iceberg table. */
-public enum IcebergError implements ErrorCode {
+public enum IcebergError implements DeclaredError {
     /** The URI does not name a table. */
     ADDRESS("RNK-ICEBERG-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */
@@ -39,26 +39,18 @@ public enum IcebergError implements ErrorCode {
     /** A warning: the name mapping could not follow a schema change. */
     NAME_MAPPING("RNK-ICEBERG-016", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     IcebergError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.connector.jdbc.server;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a database. */
-public enum JdbcError implements ErrorCode {
+public enum JdbcError implements DeclaredError {
     /** The URI lacks a database or has too many parts. */
     ADDRESS("RNK-JDBC-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */
@@ -85,26 +85,18 @@ public enum JdbcError implements ErrorCode {
     /** A warning: the server may lose changes before they are read. */
     LOG_RISK("RNK-JDBC-039", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     JdbcError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

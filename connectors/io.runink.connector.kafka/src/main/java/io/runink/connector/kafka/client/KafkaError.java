@@ -1,11 +1,11 @@
 package io.runink.connector.kafka.client;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a Kafka cluster. */
-public enum KafkaError implements ErrorCode {
+public enum KafkaError implements DeclaredError {
     /** The URI lacks a broker or a required topic. */
     ADDRESS("RNK-KAFKA-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */
@@ -41,26 +41,18 @@ public enum KafkaError implements ErrorCode {
     /** The brokers reported another error. */
     BROKER_FAILED("RNK-KAFKA-017", ErrorType.EXTERNAL);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     KafkaError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

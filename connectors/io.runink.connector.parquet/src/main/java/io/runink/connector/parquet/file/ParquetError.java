@@ -1,11 +1,11 @@
 package io.runink.connector.parquet.file;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a Parquet file. */
-public enum ParquetError implements ErrorCode {
+public enum ParquetError implements DeclaredError {
     /** A setting is not a number in the permitted range. */
     SETTING_INVALID("RNK-PARQUET-001"),
     /** The file is corrupt. */
@@ -19,24 +19,14 @@ public enum ParquetError implements ErrorCode {
     /** A warning that geospatial types and metadata are not retained. */
     GEOSPATIAL("RNK-PARQUET-006");
 
-    private final String code;
+    private final Declaration declaration;
 
     ParquetError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

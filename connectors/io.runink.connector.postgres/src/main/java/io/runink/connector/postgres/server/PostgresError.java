@@ -1,11 +1,11 @@
 package io.runink.connector.postgres.server;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a PostgreSQL server. */
-public enum PostgresError implements ErrorCode {
+public enum PostgresError implements DeclaredError {
     /** The URI lacks a database or has too many parts. */
     ADDRESS("RNK-POSTGRES-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */
@@ -87,26 +87,18 @@ public enum PostgresError implements ErrorCode {
     /** A warning: the catalog cannot rule out DDL that would make the changes wrong. */
     LOG_UNCERTAIN("RNK-POSTGRES-040", ErrorType.EXTERNAL);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     PostgresError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
+    public Declaration declaration() {
+        return declaration;
     }
 }

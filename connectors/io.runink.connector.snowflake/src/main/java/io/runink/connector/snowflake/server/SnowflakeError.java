@@ -1,12 +1,12 @@
 package io.runink.connector.snowflake.server;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.relational.SqlError;
 
 /** The errors of this connector, which docs/errors/snowflake.md explains. */
-public enum SnowflakeError implements ErrorCode {
+public enum SnowflakeError implements DeclaredError {
     ADDRESS("RNK-SNOWFLAKE-001", ErrorType.USER),
     OPTION("RNK-SNOWFLAKE-002", ErrorType.USER),
     PRIVATE_KEY("RNK-SNOWFLAKE-003", ErrorType.USER),
@@ -26,12 +26,19 @@ public enum SnowflakeError implements ErrorCode {
     HIDDEN("RNK-SNOWFLAKE-017", ErrorType.USER),
     QUERY_HISTORY("RNK-SNOWFLAKE-018", ErrorType.USER);
 
-    private final String code;
-    private final ErrorType type;
+    private final Declaration declaration;
 
     SnowflakeError(String code, ErrorType type) {
-        this.code = code;
-        this.type = type;
+        declaration =
+                new Declaration(
+                        code,
+                        type,
+                        type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED);
+    }
+
+    @Override
+    public Declaration declaration() {
+        return declaration;
     }
 
     /** Returns the code for an error of the shared library. */
@@ -52,20 +59,5 @@ public enum SnowflakeError implements ErrorCode {
             case LOCKED, SERVER_FULL -> BUSY;
             case SERVER_FAILED, TABLES_UNREAD, UNVERIFIED, DEFERRED -> SERVER_FAILED;
         };
-    }
-
-    @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return type == ErrorType.USER ? ExitStatus.BAD_INPUT : ExitStatus.RUN_FAILED;
     }
 }

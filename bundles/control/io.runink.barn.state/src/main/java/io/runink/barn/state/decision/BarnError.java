@@ -1,12 +1,12 @@
 package io.runink.barn.state.decision;
 
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
-import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for commands that the Barn rejects and for failures of the Barn itself. */
-public enum BarnError implements ErrorCode {
+public enum BarnError implements DeclaredError {
     UNKNOWN_HERD("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     RUN_TAKEN("002", ErrorType.INTERNAL, ExitStatus.DEFECT),
     CONTRACT_CHANGED("003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -77,29 +77,15 @@ public enum BarnError implements ErrorCode {
     NOT_APPROVED("071", ErrorType.USER, ExitStatus.REFUSED),
     DUPLICATE_WORK("072", ErrorType.USER, ExitStatus.REFUSED);
 
-    private final String number;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     BarnError(String number, ErrorType type, ExitStatus exit) {
-        this.number = number;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration("RNK-BARN-" + number, type, exit);
     }
 
     @Override
-    public String code() {
-        return "RNK-BARN-" + number;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 
     @Override
@@ -120,7 +106,7 @@ public enum BarnError implements ErrorCode {
             case STALE_PLAN, OTHER_PROJECT, SCENARIO_IN_USE, FACT_CHANGED -> ErrorCategory.CONFLICT;
             case COMPACTED, FUTURE_REVISION -> ErrorCategory.GONE;
             case NO_ANSWER, CLOSED, NOT_REPLICATED, NOT_CURRENT -> ErrorCategory.UNAVAILABLE;
-            default -> ErrorCode.super.category();
+            default -> DeclaredError.super.category();
         };
     }
 }

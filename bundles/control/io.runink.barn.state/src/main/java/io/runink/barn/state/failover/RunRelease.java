@@ -4,6 +4,7 @@ import io.runink.api.barn.BarnRecord;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.support.run.RunReports;
 
 /** The records that publish or discard a held or committed run. */
 public final class RunRelease {
@@ -26,23 +27,6 @@ public final class RunRelease {
     }
 
     private static RunReport committing(RunReport it) {
-        return new RunReport(
-                it.run(),
-                it.herd(),
-                RunStatus.COMMITTING.text(),
-                it.dag(),
-                it.isolation(),
-                it.rows(),
-                it.steps(),
-                it.outputs(),
-                it.dlq(),
-                it.millis(),
-                it.problems(),
-                it.rules(),
-                it.warnings(),
-                it.stages(),
-                it.ruleTimes(),
-                it.inputs(),
-                it.balance());
+        return RunReports.with(it, RunStatus.COMMITTING.text(), it.outputs(), it.warnings());
     }
 }

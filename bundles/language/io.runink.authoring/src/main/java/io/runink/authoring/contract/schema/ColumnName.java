@@ -1,6 +1,6 @@
 package io.runink.authoring.contract.schema;
 
-import java.util.Locale;
+import io.runink.support.JavaText;
 import java.util.regex.Pattern;
 
 /**
@@ -40,9 +40,7 @@ public final class ColumnName {
      * becomes {@code url_name}.
      */
     public static String of(String component) {
-        return component
-                .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
-                .toLowerCase(Locale.ROOT);
+        return JavaText.column(component);
     }
 
     /** Converts to kebab-case: {@code GreaterThan} becomes {@code greater-than}. */

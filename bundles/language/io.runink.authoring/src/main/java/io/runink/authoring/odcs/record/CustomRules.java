@@ -15,6 +15,7 @@ import io.runink.authoring.yaml.YamlNode.Kind;
 import io.runink.authoring.yaml.YamlNode.Mapping;
 import io.runink.authoring.yaml.YamlNode.Scalar;
 import io.runink.authoring.yaml.YamlNode.Sequence;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,12 +154,12 @@ final class CustomRules {
         String text = scalar.text();
         boolean number = NUMBER.matcher(text).matches();
         return switch (type) {
-            case "Ljava/lang/String;" -> Optional.of(JavaNames.literal(text));
+            case "Ljava/lang/String;" -> Optional.of(JavaText.literal(text));
             case "I", "S", "B" -> Optional.of(text).filter(it -> number && !it.contains("."));
             case "J" -> Optional.of(text + "L").filter(it -> number && !it.contains("."));
             case "D", "F" -> Optional.of(text).filter(_ -> number);
             case "Z" -> Optional.of(text).filter(it -> it.equals("true") || it.equals("false"));
-            case "" -> Optional.of(scalar.kind() == Kind.TEXT ? JavaNames.literal(text) : text);
+            case "" -> Optional.of(scalar.kind() == Kind.TEXT ? JavaText.literal(text) : text);
             default ->
                     // An enum constant, written with its fully qualified name.
                     CONSTANT.matcher(text).matches() && type.startsWith("L")

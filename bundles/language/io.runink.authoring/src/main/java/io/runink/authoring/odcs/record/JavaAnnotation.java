@@ -1,6 +1,7 @@
 package io.runink.authoring.odcs.record;
 
 import io.runink.api.error.Location;
+import io.runink.support.JavaText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,16 +31,14 @@ record JavaAnnotation(String type, List<Element> elements, Location place, Strin
     }
 
     static Element text(String name, String value) {
-        return new Element(name, "", JavaNames.literal(value));
+        return new Element(name, "", JavaText.literal(value));
     }
 
     static Element texts(String name, List<String> values) {
         return new Element(
                 name,
                 "",
-                values.stream()
-                        .map(JavaNames::literal)
-                        .collect(Collectors.joining(", ", "{", "}")));
+                values.stream().map(JavaText::literal).collect(Collectors.joining(", ", "{", "}")));
     }
 
     /** Creates an element whose value is a number, boolean or class literal. */

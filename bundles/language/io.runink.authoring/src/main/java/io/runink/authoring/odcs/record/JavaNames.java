@@ -1,10 +1,9 @@
 package io.runink.authoring.odcs.record;
 
 import io.runink.authoring.contract.schema.ColumnName;
-import java.text.Normalizer;
+import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -54,28 +53,16 @@ public final class JavaNames {
 
     private JavaNames() {}
 
-    /** Splits a name into lowercase ASCII words. */
-    private static List<String> words(String name) {
-        String latin =
-                Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD)
-                        .replaceAll("\\p{M}", "");
-        String parted =
-                latin.replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", " ")
-                        .replaceAll("[^A-Za-z0-9]+", " ")
-                        .strip();
-        return parted.isEmpty() ? List.of() : List.of(parted.toLowerCase(Locale.ROOT).split(" "));
-    }
-
     /**
      * Returns a component name, such as {@code orderId} for {@code order_id} or {@code Order ID}.
      */
     static String component(String name, Predicate<String> taken) {
-        List<String> words = new ArrayList<>(words(name));
+        List<String> words = new ArrayList<>(JavaText.words(name));
         if (words.isEmpty() || !Character.isLetter(words.getFirst().charAt(0))) {
             words.addFirst("column");
         }
         StringBuilder made = new StringBuilder(words.getFirst());
-        words.stream().skip(1).forEach(it -> made.append(capital(it)));
+        words.stream().skip(1).forEach(it -> made.append(JavaText.capital(it)));
         made.setLength(Math.min(made.length(), LENGTH_MAX));
         String first = made.toString();
         if (SourceVersion.isKeyword(first) || METHODS.contains(first)) {
@@ -93,7 +80,7 @@ public final class JavaNames {
         if (TYPE.matcher(name).matches()) {
             made.append(name);
         } else {
-            words(name).forEach(it -> made.append(capital(it)));
+            JavaText.words(name).forEach(it -> made.append(JavaText.capital(it)));
             made.setLength(Math.min(made.length(), LENGTH_MAX));
         }
         if (made.isEmpty() || !Character.isLetter(made.charAt(0))) {
@@ -113,38 +100,11 @@ public final class JavaNames {
 
     /** Returns a label name, such as {@code data-product} for {@code dataProduct}. */
     static String label(String name) {
-        return String.join("-", words(name));
+        return String.join("-", JavaText.words(name));
     }
 
     /** Returns the default contract ID for a record name. */
     public static String id(String type) {
         return ColumnName.kebab(type);
-    }
-
-    private static String capital(String word) {
-        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
-    }
-
-    /**
-     * Returns a Java string literal. Everything except letters, digits and printable ASCII is
-     * escaped.
-     */
-    static String literal(String text) {
-        StringBuilder literal = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                literal.append('\\').append(c);
-            } else if (Character.isLetterOrDigit(c) || (c >= ' ' && c < 0x7F)) {
-                literal.append(c);
-            } else {
-                // Use octal: Java would translate a Unicode escape for a line feed before lexing.
-                literal.append(
-                        c < ' '
-                                ? String.format("\\%03o", (int) c)
-                                : String.format("\\u%04x", (int) c));
-            }
-        }
-        return literal.append('"').toString();
     }
 }

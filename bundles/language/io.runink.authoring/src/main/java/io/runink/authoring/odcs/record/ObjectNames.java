@@ -60,13 +60,6 @@ final class ObjectNames {
         return records.getOrDefault(object, "");
     }
 
-    /** Returns the record name for an object name, or empty if no such object has columns. */
-    Optional<String> record(String name) {
-        return Optional.ofNullable(byName.get(name))
-                .filter(it -> !it.mappings("properties").isEmpty())
-                .map(this::record);
-    }
-
     /**
      * Resolves a reference such as {@code customers.id} or {@code schema/customers/properties/id}.
      */

@@ -1,11 +1,11 @@
 package io.runink.authoring.scenario.parser;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for scenario files. */
-public enum ScenarioError implements ErrorCode {
+public enum ScenarioError implements DeclaredError {
     TOO_LARGE("RNK-SCENARIO-001"),
     NO_SCENARIO("RNK-SCENARIO-002"),
     UNEXPECTED_LINE("RNK-SCENARIO-003"),
@@ -30,24 +30,14 @@ public enum ScenarioError implements ErrorCode {
     TOO_LONG("RNK-SCENARIO-022"),
     AMBIGUOUS_TAG("RNK-SCENARIO-023");
 
-    private final String code;
+    private final Declaration declaration;
 
     ScenarioError(String code) {
-        this.code = code;
+        declaration = new Declaration(code, ErrorType.USER, ExitStatus.BAD_INPUT);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return ExitStatus.BAD_INPUT;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.authoring.scenario.style;
 
-import io.runink.api.error.ErrorCode;
+import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Lint codes for scenario constructs that are valid but probably mistakes. */
-public enum ScenarioLintFinding implements ErrorCode {
+public enum ScenarioLintFinding implements DeclaredError {
     NAME_UNUSED("RNK-LINT-001", ExitStatus.FINDINGS),
     SENTENCE_UNBOUND("RNK-LINT-002", ExitStatus.DONE),
     NO_DLQ("RNK-LINT-003", ExitStatus.FINDINGS),
@@ -17,26 +17,14 @@ public enum ScenarioLintFinding implements ErrorCode {
     SENTENCE_TWICE("RNK-LINT-009", ExitStatus.FINDINGS),
     NO_ZONE("RNK-LINT-010", ExitStatus.FINDINGS);
 
-    private final String code;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ScenarioLintFinding(String code, ExitStatus exit) {
-        this.code = code;
-        this.exit = exit;
+        declaration = new Declaration(code, ErrorType.USER, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return ErrorType.USER;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

@@ -1,4 +1,4 @@
-package io.runink.connector.postgres;
+package io.runink.tck.sharing;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,14 +9,14 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 
-/** A self-signed certificate for {@code localhost} in PostgreSQL's format. */
-final class ServerCertificate {
+/** A self-signed certificate for {@code localhost} as a key store and in PEM. */
+public final class ServerCertificate {
 
     private static final String PASSWORD = "changeit";
 
     private ServerCertificate() {}
 
-    static void write(Path folder) throws IOException {
+    public static void write(Path folder) throws IOException {
         Path store = folder.resolve("server.p12");
         try {
             Process keytool =

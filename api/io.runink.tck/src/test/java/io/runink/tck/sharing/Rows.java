@@ -1,4 +1,4 @@
-package io.runink.connector.postgres;
+package io.runink.tck.sharing;
 
 import io.runink.spi.connector.Malformation;
 import io.runink.spi.connector.RowBatch;
@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Records each value from a source and how it was set. */
-final class Rows implements RowBatch {
+public final class Rows implements RowBatch {
 
     private final int columns;
     private final int most;
@@ -21,27 +21,27 @@ final class Rows implements RowBatch {
     private final List<Integer> nested = new ArrayList<>();
     private int count;
 
-    Rows(int columns, int most) {
+    public Rows(int columns, int most) {
         this.columns = columns;
         this.most = most;
     }
 
     /** Returns rows as bar-separated values, with {@code -} for null. */
-    List<String> all() {
+    public List<String> all() {
         return rows;
     }
 
     /** Returns rows as lists of values, with JSON unchanged. */
-    List<List<@Nullable String>> values() {
+    public List<List<@Nullable String>> values() {
         return values;
     }
 
-    List<Long> lines() {
+    public List<Long> lines() {
         return lines;
     }
 
     /** Prepares for the next batch. */
-    void take() {
+    public void take() {
         count = 0;
     }
 

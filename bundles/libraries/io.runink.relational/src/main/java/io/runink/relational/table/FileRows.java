@@ -1,4 +1,4 @@
-package io.runink.connector.delta.read;
+package io.runink.relational.table;
 
 import io.runink.spi.connector.Extent;
 import io.runink.spi.connector.Malformation;
@@ -6,21 +6,28 @@ import io.runink.spi.connector.RowBatch;
 import io.runink.spi.step.KeptRows;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards the rows of one file, skipping deleted rows and adding partition values. */
-final class FileRows implements RowBatch {
+/** Forwards the rows of a table's file, skipping deleted rows and filling in missing columns. */
+public final class FileRows implements RowBatch {
+
+    /**
+     * The constant value of a column that is missing from a file.
+     *
+     * @param place the column's index in the contract
+     */
+    public record Constant(int place, byte[] text) {}
 
     private final RowBatch batch;
-    private final Map<Integer, byte[]> constants;
+    private final Supplier<List<Constant>> constants;
     private final LongPredicate deleted;
     private final long before;
     private boolean skipped;
@@ -28,11 +35,15 @@ final class FileRows implements RowBatch {
     /**
      * Wraps a batch.
      *
-     * @param constants the text of partition values, by index in the contract
+     * @param constants the missing columns, which may be known only once reading has begun
      * @param deleted the test for deleted rows, by zero-based position in the file
      * @param before the offset that converts a position in the file to one in the table
      */
-    FileRows(RowBatch batch, Map<Integer, byte[]> constants, LongPredicate deleted, long before) {
+    public FileRows(
+            RowBatch batch,
+            Supplier<List<Constant>> constants,
+            LongPredicate deleted,
+            long before) {
         this.batch = batch;
         this.constants = constants;
         this.deleted = deleted;
@@ -49,8 +60,8 @@ final class FileRows implements RowBatch {
         return batch.vectors()
                 .map(offer -> {
                     Vectors filled = offer.shifted(before);
-                    for (Map.Entry<Integer, byte[]> it : constants.entrySet()) {
-                        filled = filled.withConstant(it.getKey(), it.getValue());
+                    for (Constant it : constants.get()) {
+                        filled = filled.withConstant(it.place(), it.text());
                     }
                     Vectors target = filled;
                     return target.through((lines, vectors) -> addRemaining(lines, vectors, target));
@@ -91,8 +102,8 @@ final class FileRows implements RowBatch {
         skipped = deleted.test(line - 1);
         if (!skipped) {
             batch.begin(before + line);
-            for (Map.Entry<Integer, byte[]> it : constants.entrySet()) {
-                batch.set(it.getKey(), it.getValue(), 0, it.getValue().length);
+            for (Constant it : constants.get()) {
+                batch.set(it.place(), it.text(), 0, it.text().length);
             }
         }
     }
