@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -223,5 +224,46 @@ final class ArchitectureTest {
                             }
                         })
                 .check(ALL);
+    }
+
+    /** The released API has the stored form of some attributes, to which that class delegates. */
+    @Test
+    void onlyRunAttributesReadsOrWritesTheReservedEntriesOfARun() throws IOException {
+        String map =
+                "(RunOrigin|RunRequest|Assignment)\\.again|(RunCause|BookmarkMode|InternalPurpose)\\.(addedTo|removedFrom)|(BookmarkMode|InternalPurpose)\\.of|RunCause\\.triggered";
+        assertThat(
+                        ALL.stream()
+                                .filter(it ->
+                                        !it.getName()
+                                                .matches(
+                                                        "io\\.runink\\.(api\\..*|support\\.run\\.RunAttributes)"))
+                                .flatMap(it -> it.getCodeUnitAccessesFromSelf().stream())
+                                .filter(it ->
+                                        (it.getTargetOwner().getSimpleName() + "." + it.getName())
+                                                .matches(map))
+                                .map(Object::toString))
+                .isEmpty();
+        assertThat(
+                        House.sourcesWith(
+                                "RunCause\\.(LINEAGE|REVISION)|RunOrigin\\.(EXCLUSIVE|OTHER_VALUES)|RunRequest\\.(NEW_SLICES|ONE_OFF)"))
+                .containsExactlyInAnyOrder("RunAttributes", "RunRequest");
+    }
+
+    @Test
+    void factsAreNotRecoveredFromTheWordsOfAProblem() throws IOException {
+        String inspection =
+                "\\b(it|problem|warning|cause)\\.(message|remedy|why)\\(\\)\\s*\\.(contains|startsWith|endsWith|matches|indexOf|split|substring)\\(";
+
+        assertThat(House.sourcesWith(inspection))
+                .as("give the fact a field; StoredSentences has those that stored runs lack")
+                .containsExactlyInAnyOrder(
+                        // Like StoredSentences, these write the stored sentence that they read.
+                        "ReadGaps",
+                        "TextGaps",
+                        // This one only rewords a remedy.
+                        "RunTask",
+                        // The errors of these have one code each, which is a released promise.
+                        "Definitions",
+                        "EnvironmentSelection");
     }
 }

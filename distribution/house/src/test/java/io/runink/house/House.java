@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The distribution's jars and the checkout that they were built from. */
@@ -105,6 +106,18 @@ final class House {
                 .filter(it -> it.toString().endsWith(".java"))
                 .filter(it -> checkout.relativize(it).toString().contains("src/main/java/"))
                 .toList();
+    }
+
+    /** Returns the names of the main classes whose source contains a pattern. */
+    static List<String> sourcesWith(String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> found = new ArrayList<>();
+        for (Path source : sources()) {
+            if (pattern.matcher(Files.readString(source)).find()) {
+                found.add(String.valueOf(source.getFileName()).replace(".java", ""));
+            }
+        }
+        return found;
     }
 
     /** Returns the checkout's files in order, excluding built and installed files. */
