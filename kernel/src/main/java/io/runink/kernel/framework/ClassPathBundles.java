@@ -71,9 +71,13 @@ final class ClassPathBundles implements ModuleConnector {
 
         @Override
         public synchronized Iterable<String> getEntries() {
-            // Declarative Services lists all entries again for each component.
+            // Declarative Services lists all entries again for each component, and needs no class.
             if (names == null) {
-                names = jar().stream().map(ZipEntry::getName).toList();
+                names =
+                        jar().stream()
+                                .map(ZipEntry::getName)
+                                .filter(it -> !it.endsWith(".class"))
+                                .toList();
             }
             return names;
         }

@@ -19,7 +19,7 @@ import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.connect.ConnectFrameworkFactory;
 import org.osgi.framework.launch.Framework;
-import org.osgi.framework.startlevel.BundleStartLevel;
+import org.osgi.framework.startlevel.FrameworkStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.osgi.util.tracker.ServiceTracker;
 
@@ -112,10 +112,13 @@ public final class FelixKernel implements AutoCloseable {
 
     private void install(List<Distribution.Part> parts) {
         BundleContext context = framework.getBundleContext();
+        FrameworkStartLevel levels = framework.adapt(FrameworkStartLevel.class);
+        int forPlugins = levels.getInitialBundleStartLevel();
         for (Distribution.Part part : parts) {
             try {
+                // Changing the level of an installed bundle would write its file again.
+                levels.setInitialBundleStartLevel(part.level());
                 Bundle bundle = context.installBundle(part.location());
-                bundle.adapt(BundleStartLevel.class).setStartLevel(part.level());
                 boolean fragment = bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
                 if (!fragment) {
                     bundle.start(Bundle.START_ACTIVATION_POLICY);
@@ -124,6 +127,7 @@ public final class FelixKernel implements AutoCloseable {
                 failures.add(part.jar().getFileName() + ": " + e.getMessage());
             }
         }
+        levels.setInitialBundleStartLevel(forPlugins);
     }
 
     /**
