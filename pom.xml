@@ -692,7 +692,7 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- ArrayRecordComponent is off: a compiled jar is a byte[], and a wrapper would not make it clearer. -->
-                <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.runink.api.error.DeclaredError$Declaration -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.runink.api.error.ErrorCode$Declared$Declaration -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 <!-- The analysis runs long enough for the optimizing compiler, if that is limited to the hottest code. -->
                 <arg>-J-XX:TieredStopAtLevel=4</arg>
                 <arg>-J-XX:Tier4InvocationThreshold=100000</arg>

@@ -1,12 +1,12 @@
 package io.runink.service;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The command-line errors, which are documented in {@code docs/errors/cli.md}. */
-public enum ServiceError implements DeclaredError {
+public enum ServiceError implements ErrorCode.Declared {
     UNKNOWN_COMMAND("001", ErrorType.USER, ExitStatus.USAGE),
     WRONG_USAGE("002", ErrorType.USER, ExitStatus.USAGE),
     BAD_HERD_NAME("003", ErrorType.USER, ExitStatus.USAGE),
@@ -97,7 +97,7 @@ public enum ServiceError implements DeclaredError {
                     ErrorCategory.NOT_FOUND;
             case NOT_RETRIABLE, KEY_IN_USE -> ErrorCategory.CONFLICT;
             case SERVICE_MISSING, FILES_MISSING -> ErrorCategory.UNAVAILABLE;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

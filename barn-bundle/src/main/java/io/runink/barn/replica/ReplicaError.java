@@ -1,11 +1,11 @@
 package io.runink.barn.replica;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the administration of replicated files and for backups. */
-public enum ReplicaError implements DeclaredError {
+public enum ReplicaError implements ErrorCode.Declared {
     TOO_FEW_COPIES("061", ErrorType.USER, ExitStatus.REFUSED),
     NOT_LOST("062", ErrorType.USER, ExitStatus.REFUSED),
     OBJECT_STORE("063", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),

@@ -18,7 +18,8 @@ record Browser(Path executable) {
 
     static final Path CHECKOUT =
             Path.of(System.getProperty("runink.checkout", "../..")).toAbsolutePath();
-    private static final Path CONSOLE = CHECKOUT.resolve("bundles/adapters/io.runink.web/src/main/console");
+    private static final Path CONSOLE =
+            CHECKOUT.resolve("bundles/adapters/io.runink.web/src/main/console");
 
     /** The headless shell comes first, because it spends no CPU time on windows and tabs. */
     private static final List<String> NAMES =

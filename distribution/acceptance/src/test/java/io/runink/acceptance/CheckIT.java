@@ -332,7 +332,8 @@ final class CheckIT {
         Schema schema =
                 SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2019_09)
                         .getSchema(Files.readString(standard));
-        Path proposals = CHECKOUT.resolve("bundles/execution/io.runink.slice/src/test/resources/proposals");
+        Path proposals =
+                CHECKOUT.resolve("bundles/execution/io.runink.slice/src/test/resources/proposals");
 
         for (String name : List.of("flat", "nested", "table")) {
             String document = Files.readString(proposals.resolve(name + ".odcs.yaml"));

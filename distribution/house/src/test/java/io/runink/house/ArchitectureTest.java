@@ -230,7 +230,7 @@ final class ArchitectureTest {
     @Test
     void onlyRunAttributesReadsOrWritesTheReservedEntriesOfARun() throws IOException {
         String map =
-                "(RunOrigin|RunRequest|Assignment)\\.again|(RunCause|BookmarkMode|InternalPurpose)\\.(addedTo|removedFrom)|(BookmarkMode|InternalPurpose)\\.of|RunCause\\.triggered";
+                "(RunOrigin|RunRequest|Assignment)\\.again|(RunCause|BookmarkMode|InternalPurpose)\\.(addedTo|removedFrom)|(BookmarkMode|InternalPurpose)\\.of|RunCause\\.triggered|RunOrigin\\.withAgain";
         assertThat(
                         ALL.stream()
                                 .filter(it ->
@@ -247,12 +247,17 @@ final class ArchitectureTest {
                         House.sourcesWith(
                                 "RunCause\\.(LINEAGE|REVISION)|RunOrigin\\.(EXCLUSIVE|OTHER_VALUES)|RunRequest\\.(NEW_SLICES|ONE_OFF)"))
                 .containsExactlyInAnyOrder("RunAttributes", "RunRequest");
+        assertThat(House.sourcesWith("\"/(RESTART|KEEP|trigger|user|purpose|settings/)\""))
+                .containsExactlyInAnyOrder("RunAttributes", "RunCause", "InternalPurpose");
     }
 
     @Test
     void factsAreNotRecoveredFromTheWordsOfAProblem() throws IOException {
+        String words = "\\.(message|remedy|reason|why)\\(\\)";
         String inspection =
-                "\\b(it|problem|warning|cause)\\.(message|remedy|why)\\(\\)\\s*\\.(contains|startsWith|endsWith|matches|indexOf|split|substring)\\(";
+                words
+                        + "\\s*\\.(contains|startsWith|endsWith|matches|indexOf|split|substring)\\(|matcher\\(\\w+"
+                        + words;
 
         assertThat(House.sourcesWith(inspection))
                 .as("give the fact a field; StoredSentences has those that stored runs lack")
@@ -260,7 +265,11 @@ final class ArchitectureTest {
                         // Like StoredSentences, these write the stored sentence that they read.
                         "ReadGaps",
                         "TextGaps",
-                        // This one only rewords a remedy.
+                        "RowResolutions",
+                        // These translate the messages of libraries.
+                        "OdcsMessageTranslator",
+                        "QueryChecker",
+                        // This one removes a promise from the remedies of pinned plugins.
                         "RunTask",
                         // The errors of these have one code each, which is a released promise.
                         "Definitions",

@@ -81,7 +81,7 @@ final class ComponentsTest {
         %s
         ## Services
 
-        These components run in the kernel process and interact only through OSGi services. "Uses" includes the services that are looked up on demand.
+        These components run in the kernel process and interact only through OSGi services. "Uses" includes the services that are looked up at their first use.
         %s
         ## Callbacks
 

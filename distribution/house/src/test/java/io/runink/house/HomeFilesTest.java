@@ -49,4 +49,12 @@ final class HomeFilesTest {
                                 .and(target(owner(assignableTo("io.runink.api.node.HomeReplica")))))
                 .check(House.all());
     }
+
+    @Test
+    void theStoresAndTheCallersThatKnowOfClusterFactsAreFew() throws IOException {
+        assertThat(House.sourcesWith("implements HomeStore\\b"))
+                .containsExactlyInAnyOrder("ErasureStore", "RunReplica", "ServiceStore");
+        assertThat(House.sourcesWith("\\.usesFacts\\("))
+                .containsExactlyInAnyOrder("ClusterRequestKeys", "ClusterSettings", "ErasureLock");
+    }
 }

@@ -27,6 +27,15 @@ final class LayersTest {
                 .isEmpty();
     }
 
+    /** Libraries also run in slices, where no callback is registered. */
+    @Test
+    void librariesUseNoCallback() {
+        assertThat(Uses.ALL)
+                .filteredOn(it -> Role.of(it.from()) == Role.LIBRARIES)
+                .isNotEmpty()
+                .allMatch(it -> layer(it.to()) <= layer(it.from()));
+    }
+
     @Test
     void servicesAndFeaturesHaveNoCycles() {
         assertThat(cyclic(Uses.ALL)).isEmpty();

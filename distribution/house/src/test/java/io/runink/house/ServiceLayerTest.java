@@ -121,9 +121,10 @@ final class ServiceLayerTest {
                                 .filter(it ->
                                         it.getTargetOwner()
                                                 .getName()
-                                                .startsWith("io.runink.servicekit."))
+                                                .matches(
+                                                        "io\\.runink\\.(servicekit\\..*|.*\\.ServiceLookup)"))
                                 .filter(it ->
-                                        it.getName().equals("need")
+                                        it.getName().matches("need|await")
                                                 || (it.getName().equals("lazy")
                                                         && !it.getOrigin().isConstructor()))
                                 .map(Object::toString))

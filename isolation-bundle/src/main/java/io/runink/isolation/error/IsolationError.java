@@ -1,12 +1,12 @@
 package io.runink.isolation.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import java.io.IOException;
 
 /** Isolation errors. Explained in {@code docs/errors/isolation.md}. */
-public enum IsolationError implements DeclaredError {
+public enum IsolationError implements ErrorCode.Declared {
     /** The machine does not provide the requested level. */
     LEVEL_MISSING("RNK-ISOLATION-001", ErrorType.USER, ExitStatus.REFUSED),
     /** This module does not handle the level, or the request is invalid. */

@@ -1,11 +1,11 @@
 package io.runink.kernel.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of the kernel process. Explained in {@code docs/errors/kernel.md}. */
-public enum KernelError implements DeclaredError {
+public enum KernelError implements ErrorCode.Declared {
     UNEXPECTED("RNK-KERNEL-001", ErrorType.INTERNAL, ExitStatus.DEFECT),
     HOME("RNK-KERNEL-002", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     HOME_BUSY("RNK-KERNEL-003", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),

@@ -1,11 +1,11 @@
 package io.runink.kernel.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Plugin errors. Explained in {@code docs/errors/plugin.md}. */
-public enum PluginError implements DeclaredError {
+public enum PluginError implements ErrorCode.Declared {
     UNKNOWN("RNK-PLUGIN-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     UNREADABLE("RNK-PLUGIN-002", ErrorType.USER, ExitStatus.BAD_INPUT),
     NO_BUNDLE("RNK-PLUGIN-003", ErrorType.USER, ExitStatus.BAD_INPUT),

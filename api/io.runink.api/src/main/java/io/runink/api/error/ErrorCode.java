@@ -40,4 +40,28 @@ public interface ErrorCode {
     default RuninkException exception(String message, String remedy) {
         return new RuninkException(problem(message, remedy));
     }
+
+    /** A code that keeps its properties in one value, so that its enum needs one accessor. */
+    interface Declared extends ErrorCode {
+
+        /** See the methods of {@link ErrorCode}. */
+        record Declaration(String code, ErrorType type, ExitStatus exit) {}
+
+        Declaration declaration();
+
+        @Override
+        default String code() {
+            return declaration().code();
+        }
+
+        @Override
+        default ErrorType type() {
+            return declaration().type();
+        }
+
+        @Override
+        default ExitStatus exit() {
+            return declaration().exit();
+        }
+    }
 }

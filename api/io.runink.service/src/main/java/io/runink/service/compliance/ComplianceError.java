@@ -1,12 +1,12 @@
 package io.runink.service.compliance;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of compliance reports, which are documented in {@code docs/errors/compliance.md}. */
-public enum ComplianceError implements DeclaredError {
+public enum ComplianceError implements ErrorCode.Declared {
     NO_KEY("001", ExitStatus.BAD_INPUT),
     NO_EVIDENCE("002", ExitStatus.BAD_INPUT),
     BAD_PERIOD("003", ExitStatus.BAD_INPUT),
@@ -38,7 +38,7 @@ public enum ComplianceError implements DeclaredError {
         return switch (this) {
             case NO_ERASURE -> ErrorCategory.NOT_FOUND;
             case ERASURE_BEGUN, RUN_OPEN, ERASURE_RUNNING, NO_LIFT -> ErrorCategory.CONFLICT;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

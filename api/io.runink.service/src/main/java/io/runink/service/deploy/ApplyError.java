@@ -1,12 +1,12 @@
 package io.runink.service.deploy;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of {@link ProjectService}. They are explained in docs/errors/apply.md. */
-public enum ApplyError implements DeclaredError {
+public enum ApplyError implements ErrorCode.Declared {
     STALE("001", ExitStatus.REFUSED),
     OTHER_WORKSPACE("002", ExitStatus.REFUSED),
     NO_PLAN("003", ExitStatus.BAD_INPUT),

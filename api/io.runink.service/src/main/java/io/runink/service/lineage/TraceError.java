@@ -1,12 +1,12 @@
 package io.runink.service.lineage;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of lineage and catalog queries; {@code docs/errors/trace.md} explains each. */
-public enum TraceError implements DeclaredError {
+public enum TraceError implements ErrorCode.Declared {
     UNKNOWN("001"),
     SEVERAL("002"),
     NO_COLUMN("003"),
@@ -29,7 +29,7 @@ public enum TraceError implements DeclaredError {
     public ErrorCategory category() {
         return switch (this) {
             case UNKNOWN, NO_COLUMN, PIPELINE_UNKNOWN -> ErrorCategory.NOT_FOUND;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

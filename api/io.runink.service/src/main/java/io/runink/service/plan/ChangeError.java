@@ -1,11 +1,11 @@
 package io.runink.service.plan;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors and findings of a plan. They are explained in docs/errors/change.md. */
-public enum ChangeError implements DeclaredError {
+public enum ChangeError implements ErrorCode.Declared {
     NO_ENVIRONMENT("001", ExitStatus.USAGE),
     INVALID("002", ExitStatus.BAD_INPUT),
     NAME("003", ExitStatus.BAD_INPUT),

@@ -1,12 +1,12 @@
 package io.runink.service.provenance;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of receipts and repeated runs; {@code docs/errors/receipt.md} explains each. */
-public enum ReceiptError implements DeclaredError {
+public enum ReceiptError implements ErrorCode.Declared {
     NOT_COMPLETED("001", ExitStatus.REFUSED),
     NO_RECEIPT("002", ExitStatus.BAD_INPUT),
     NOT_REPEATABLE("003", ExitStatus.REFUSED),
@@ -29,7 +29,7 @@ public enum ReceiptError implements DeclaredError {
         return switch (this) {
             case NO_LINEAGE -> ErrorCategory.NOT_FOUND;
             case NOT_COMPLETED, NOT_REPEATABLE, BUILD_GONE -> ErrorCategory.CONFLICT;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

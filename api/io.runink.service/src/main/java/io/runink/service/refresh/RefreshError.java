@@ -1,12 +1,12 @@
 package io.runink.service.refresh;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of refreshes; {@code docs/errors/refresh.md} explains each. */
-public enum RefreshError implements DeclaredError {
+public enum RefreshError implements ErrorCode.Declared {
     UNKNOWN("001"),
     /** A warning. */
     NOT_REPEATED("002"),
@@ -26,6 +26,6 @@ public enum RefreshError implements DeclaredError {
 
     @Override
     public ErrorCategory category() {
-        return this == UNKNOWN ? ErrorCategory.NOT_FOUND : DeclaredError.super.category();
+        return this == UNKNOWN ? ErrorCategory.NOT_FOUND : ErrorCode.Declared.super.category();
     }
 }

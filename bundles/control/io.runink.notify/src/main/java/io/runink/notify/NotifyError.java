@@ -1,11 +1,11 @@
 package io.runink.notify;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for receivers and alert delivery. */
-public enum NotifyError implements DeclaredError {
+public enum NotifyError implements ErrorCode.Declared {
     UNKNOWN_CHANNEL("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     UNKNOWN_SETTING("002", ErrorType.USER, ExitStatus.BAD_INPUT),
     MISSING_SETTING("003", ErrorType.USER, ExitStatus.BAD_INPUT),

@@ -1,11 +1,11 @@
 package io.runink.observe;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for metrics and logs. None of these errors fails a run. */
-public enum ObserveError implements DeclaredError {
+public enum ObserveError implements ErrorCode.Declared {
     PORT_TAKEN("001", ErrorType.RESOURCES),
     BAD_PORT("002", ErrorType.USER),
     NO_ENDPOINT("003", ErrorType.RESOURCES),

@@ -1,11 +1,11 @@
 package io.runink.plan;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for planning, documented in {@code docs/errors/plan.md}. */
-public enum PlanError implements DeclaredError {
+public enum PlanError implements ErrorCode.Declared {
     /** No installed connector supports the scheme in the required direction. */
     NO_CONNECTOR("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** No installed check implements the rule kind. */

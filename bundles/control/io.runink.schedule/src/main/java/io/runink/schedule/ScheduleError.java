@@ -1,11 +1,11 @@
 package io.runink.schedule;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Reasons why a plan cannot be placed. Explained in {@code docs/errors/schedule.md}. */
-public enum ScheduleError implements DeclaredError {
+public enum ScheduleError implements ErrorCode.Declared {
     /** The herd's running runs leave too little of its quota. */
     QUOTA_IN_USE("001"),
     /** Running runs leave too little capacity on every agent. */

@@ -1,11 +1,11 @@
 package io.runink.secrets;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the vault, explained in {@code docs/errors/secret.md}. */
-public enum SecretError implements DeclaredError {
+public enum SecretError implements ErrorCode.Declared {
     /** The master key file does not exist or cannot be created. */
     NO_MASTER_KEY("001", ErrorType.RESOURCES, ExitStatus.REFUSED),
     /** The master key file is accessible to users other than its owner. */

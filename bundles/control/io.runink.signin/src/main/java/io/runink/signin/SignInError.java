@@ -1,11 +1,11 @@
 package io.runink.signin;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for sign-in, explained in {@code docs/errors/signin.md}. */
-public enum SignInError implements DeclaredError {
+public enum SignInError implements ErrorCode.Declared {
     NO_PROVIDER("001", ErrorType.USER, ExitStatus.REFUSED),
     BAD_SETTING("002", ErrorType.USER, ExitStatus.BAD_INPUT),
     PROVIDER_AWAY("003", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),

@@ -1,11 +1,11 @@
 package io.runink.exchange;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for invalid data on an edge. */
-public enum ExchangeError implements DeclaredError {
+public enum ExchangeError implements ErrorCode.Declared {
     /** A message exceeds the size limit. */
     MESSAGE_TOO_LARGE("RNK-EXCHANGE-001"),
     /** The data is not a valid batch of the edge's schema. */

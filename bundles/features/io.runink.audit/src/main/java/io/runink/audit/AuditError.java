@@ -1,6 +1,6 @@
 package io.runink.audit;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
@@ -8,7 +8,7 @@ import io.runink.api.error.ExitStatus;
  * Error codes for failed audits and, from 101, for audit findings. Explained in {@code
  * docs/errors/audit.md}.
  */
-public enum AuditError implements DeclaredError {
+public enum AuditError implements ErrorCode.Declared {
     /** The data file is missing or unreadable. */
     GOLDEN_MISSING("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** The scenario has several sources, and the data file does not identify one. */

@@ -137,7 +137,7 @@ public final class DefaultConsumerService
 
     @Override
     public void paused(Caller caller, Deployment deployment) {
-        consumers.paused(new ServiceContext(services, caller).caller(), deployment);
+        consumers.paused(caller, deployment);
     }
 
     @Override

@@ -100,7 +100,7 @@ final class DbtWorkspace {
         environment(herd, connection);
         database.files.forEach(this::file);
         String scenario = "features/" + project.name() + ".dsl";
-        file(scenario, ScenarioTags.formatted(context, style, scenario, scenario(connection)));
+        file(scenario, ScenarioTags.formatted(style, scenario, scenario(connection)));
         Connection known = herd.connections().get(connection);
         List<String> hosts =
                 database.address == null ? List.of() : List.of(database.address.endpoint());

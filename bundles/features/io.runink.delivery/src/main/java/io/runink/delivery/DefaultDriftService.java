@@ -1,6 +1,5 @@
 package io.runink.delivery;
 
-import io.runink.api.scenario.ScenarioReader;
 import io.runink.delivery.drift.AcceptedProfile;
 import io.runink.delivery.drift.ContractDrift;
 import io.runink.delivery.drift.DriftServices;
@@ -25,14 +24,12 @@ public final class DefaultDriftService implements DriftService {
     private final Services services;
     private final DriftServices drifting;
     private final Supplier<PipelineGenerator> generator;
-    private final Supplier<ScenarioReader> scenarioReader;
 
     @Activate
     public DefaultDriftService(@Reference Services services) {
         this.services = services;
         this.drifting = new DriftServices(services);
         this.generator = services.lazy(PipelineGenerator.class);
-        this.scenarioReader = services.lazy(ScenarioReader.class);
     }
 
     private ServiceContext context(Caller caller) {
@@ -51,7 +48,8 @@ public final class DefaultDriftService implements DriftService {
 
     @Override
     public AddedTables adoptTables(Caller caller, DriftRequest request) {
-        return new TableAdoption(context(caller), generator, scenarioReader, request).add();
+        return new TableAdoption(context(caller), generator, drifting.scenarioReader(), request)
+                .add();
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.runink.service.registry.DagRegistry;
 import io.runink.service.workspace.WorkspaceCompiler;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.deploy.Admissions;
 import io.runink.servicekit.file.BundleFile;
 import io.runink.servicekit.file.TemporaryFolder;
 import java.util.function.Supplier;
@@ -31,7 +30,6 @@ public final class DefaultPlanService implements PlanService {
     private final Services services;
     private final Supplier<HerdReader> herdReader;
     private final Supplier<WorkspaceCompiler> workspaceCompiler;
-    private final Supplier<Admissions> admissions;
     private final PlanServices planning;
 
     @Activate
@@ -39,7 +37,6 @@ public final class DefaultPlanService implements PlanService {
         this.services = services;
         this.herdReader = services.lazy(HerdReader.class);
         this.workspaceCompiler = services.lazy(WorkspaceCompiler.class);
-        this.admissions = services.lazy(Admissions.class);
         this.planning = new PlanServices(services);
     }
 
@@ -91,7 +88,10 @@ public final class DefaultPlanService implements PlanService {
     @Override
     public DagRegistry.AdmittedDag readmit(Caller caller, Readmission request) {
         return new DagRegistry.AdmittedDag(
-                new RollbackAdmission(context(caller, request.herd().name()), admissions, request)
+                new RollbackAdmission(
+                                context(caller, request.herd().name()),
+                                planning.admissions(),
+                                request)
                         .admit());
     }
 }

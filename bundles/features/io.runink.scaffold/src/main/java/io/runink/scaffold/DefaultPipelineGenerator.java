@@ -1,7 +1,6 @@
 package io.runink.scaffold;
 
 import io.runink.api.access.Action;
-import io.runink.api.contract.ContractReader;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
@@ -35,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -55,18 +53,12 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
             Discovery.Proposal proposal, int declaredColumns, long rows, long malformed) {}
 
     private final Services services;
-    private final Supplier<Discovery> discovery;
     private final ScaffoldServices scaffolding;
-    private final Supplier<HerdService> herds;
-    private final Supplier<ContractReader> contractReader;
 
     @Activate
     public DefaultPipelineGenerator(@Reference Services services) {
         this.services = services;
-        this.discovery = services.lazy(Discovery.class);
         this.scaffolding = new ScaffoldServices(services);
-        this.herds = services.lazy(HerdService.class);
-        this.contractReader = services.lazy(ContractReader.class);
     }
 
     @Override
@@ -94,7 +86,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
         ServiceContext context = local(caller);
         DatasetLocation location = generation.dataset();
         ResolvedDataset address = ExternalCatalog.address(context, location);
-        Inferred inferred = infer(context, discovery, location, address, CONTRACT_ROWS, "", false);
+        Inferred inferred = infer(context, location, address, CONTRACT_ROWS, "", false);
         PipelineFiles files =
                 new PipelineFiles(
                         context, scaffolding, address, inferred.proposal(), generation.notation());
@@ -119,7 +111,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                             : PIPELINE_ROWS;
             long rows = Objects.requireNonNullElse(generation.rows(), usual);
             String secret = generation.mask() ? PseudonymSecret.NAME : "";
-            Inferred inferred = infer(context, discovery, location, address, rows, secret, true);
+            Inferred inferred = infer(context, location, address, rows, secret, true);
             PipelineFiles files =
                     new PipelineFiles(
                             context,
@@ -148,7 +140,7 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
     public GeneratedDraft draft(Caller caller, DraftGeneration request) {
         String herd = request.herd();
         ServiceContext context = new ServiceContext(services, caller.inHerd(herd));
-        var _ = herds.get().show(caller, new HerdService.HerdName(herd));
+        var _ = scaffolding.herds().get().show(caller, new HerdService.HerdName(herd));
         context.require(Action.CONTRACT_WRITE, herd);
         context.require(Action.RUN_START, herd);
         Draft.requireName(request.name());
@@ -159,12 +151,17 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
             Path file = Files.copy(request.file().path(), scratch.path().resolve(sample.name()));
             var address = new ResolvedDataset.InFile(new DatasetUri(sample.scheme(), file));
             Inferred inferred =
-                    infer(context, discovery, location, address, AdHocPipeline.ALL_ROWS, "", false);
+                    infer(context, location, address, AdHocPipeline.ALL_ROWS, "", false);
             Discovery.Proposal proposal = inferred.proposal();
             String contract = Draft.contractFile(request.name());
             AtomicFile.write(scratch.path().resolve(contract), contract, proposal.java());
             List<String> personal =
-                    PipelineFiles.read(context, contractReader, proposal, contract, scratch.path())
+                    PipelineFiles.read(
+                                    context,
+                                    scaffolding.contractReader(),
+                                    proposal,
+                                    contract,
+                                    scratch.path())
                             .map(ScenarioTags::revealed)
                             .orElse(List.of());
             String scenario = DraftScenario.text(request, sample.scheme(), proposal, personal);
@@ -194,9 +191,8 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
      *
      * @param sample whether to search the values of a declared schema for personal data
      */
-    private static Inferred infer(
+    private Inferred infer(
             ServiceContext context,
-            Supplier<Discovery> discovery,
             DatasetLocation location,
             ResolvedDataset address,
             long rows,
@@ -215,7 +211,8 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                             .of(sample ? List.of(address) : List.of(), false, unread::add)
                             .getOrDefault(address, List.of());
             Discovery.Proposal proposal =
-                    discovery
+                    scaffolding
+                            .discovery()
                             .get()
                             .propose(
                                     new Discovery.Schema(
@@ -227,7 +224,8 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                 new FormatDetector(pipeline, address, rows, List.of()).detect(location.options());
         DatasetProfile profile = detected.profile();
         Discovery.Proposal inferred =
-                discovery
+                scaffolding
+                        .discovery()
                         .get()
                         .propose(
                                 detected.describe(address, profile.rows() < rows),

@@ -161,7 +161,7 @@ final class PipelineFiles {
     }
 
     private void write(String name, String draft) {
-        String text = ScenarioTags.formatted(context, services.style(), name, draft);
+        String text = ScenarioTags.formatted(services.style(), name, draft);
         Path file = context.workspace().root().resolve(name);
         if (Files.exists(file)) {
             String shown = context.workspace().shown(file);

@@ -383,7 +383,7 @@ final class ReplicationFiles {
     }
 
     private void write(String file, String draft) {
-        String text = ScenarioTags.formatted(context, services.style(), file, draft);
+        String text = ScenarioTags.formatted(services.style(), file, draft);
         Path path = root.resolve(file);
         String shown = context.workspace().shown(path);
         if (!Files.exists(path)) {

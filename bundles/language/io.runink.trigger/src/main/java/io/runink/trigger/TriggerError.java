@@ -1,11 +1,11 @@
 package io.runink.trigger;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in triggers. Explained in {@code docs/errors/trigger.md}. */
-public enum TriggerError implements DeclaredError {
+public enum TriggerError implements ErrorCode.Declared {
     /** The schedule is neither {@code every …} nor a five-field cron expression. */
     BAD_SCHEDULE("001"),
     /** The date does not exist. */

@@ -1,12 +1,12 @@
 package io.runink.duckdb;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 
 /** Error codes for DuckDB, documented in {@code docs/errors/duckdb.md}. */
-public enum DuckError implements DeclaredError {
+public enum DuckError implements ErrorCode.Declared {
     /** The native library is missing next to the module's jar, or is for another platform. */
     LIBRARY("RNK-DUCKDB-001", ErrorType.EXTERNAL, ExitStatus.REFUSED),
     /** The SQL is invalid, is not a single SELECT, or accesses something forbidden. */

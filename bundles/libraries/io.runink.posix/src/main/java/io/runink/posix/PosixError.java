@@ -1,11 +1,11 @@
 package io.runink.posix;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for system calls, documented in {@code docs/errors/posix.md}. */
-public enum PosixError implements DeclaredError {
+public enum PosixError implements ErrorCode.Declared {
     /** The platform is not Linux with glibc 2.34 or later on x86-64 or aarch64. */
     PLATFORM("RNK-POSIX-001", ErrorType.USER, ExitStatus.REFUSED),
     /** A call failed for lack of descriptors, memory or processes. */

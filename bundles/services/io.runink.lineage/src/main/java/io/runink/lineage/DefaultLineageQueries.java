@@ -90,7 +90,7 @@ public final class DefaultLineageQueries implements LineageQueries {
     @Override
     public Trace.Place locate(Caller caller, PlaceQuery query) {
         return new DatasetReference(
-                        new ServiceContext(services, caller).workspace(),
+                        caller.workspace(),
                         new DatasetUris(new ServiceContext(services, caller)),
                         query.name())
                 .in(query.trace());

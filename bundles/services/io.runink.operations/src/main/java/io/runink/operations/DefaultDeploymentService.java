@@ -127,8 +127,9 @@ public final class DefaultDeploymentService implements DeploymentService {
 
     @Override
     public DeploymentDetail pause(Caller caller, DeploymentName deployment) {
+        DeploymentListener observer = listener.get();
         DeploymentDetail paused = setPaused(caller, deployment, true);
-        listener.get().paused(caller, paused.deployed().deployment());
+        observer.paused(caller, paused.deployed().deployment());
         return paused;
     }
 
@@ -214,12 +215,11 @@ public final class DefaultDeploymentService implements DeploymentService {
     public RemovedDeployment remove(Caller caller, DeploymentName deployment) {
         Deployment found = find(caller, deployment).deployment();
         BarnImage before = context(caller).platformBarn().image();
+        // Without the listener, a removal would leave its consumers behind unreported.
+        DeploymentListener observer = listener.get();
         context(caller).barn().submit(new BarnCommand.RemoveDeployment(found.herd(), found.name()));
         return new RemovedDeployment(
-                found.herd(),
-                found.name(),
-                true,
-                listener.get().removed(caller, List.of(found), before));
+                found.herd(), found.name(), true, observer.removed(caller, List.of(found), before));
     }
 
     @Override

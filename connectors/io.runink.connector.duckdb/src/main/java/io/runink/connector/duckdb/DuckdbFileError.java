@@ -1,11 +1,11 @@
 package io.runink.connector.duckdb;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in reading a DuckDB file. See {@code docs/errors/duckfile.md}. */
-enum DuckdbFileError implements DeclaredError {
+enum DuckdbFileError implements ErrorCode.Declared {
     /** The file is not a DuckDB database, or its version is unsupported. */
     UNREADABLE("RNK-DUCKFILE-001"),
     NO_TABLE("RNK-DUCKFILE-002"),

@@ -1,13 +1,13 @@
 package io.runink.connector.excel;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 import java.io.UncheckedIOException;
 
 /** Errors in reading a workbook. See {@code docs/errors/excel.md}. */
-enum ExcelError implements DeclaredError {
+enum ExcelError implements ErrorCode.Declared {
     /** The file is not a readable workbook. */
     NO_WORKBOOK("RNK-EXCEL-001"),
     NO_SHEET("RNK-EXCEL-002"),

@@ -1,11 +1,11 @@
 package io.runink.connector.file;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors that affect a whole file. Errors in a single row produce a rejected row instead. */
-public enum FileError implements DeclaredError {
+public enum FileError implements ErrorCode.Declared {
     /** A CSV file whose header cannot be read. */
     HEADER_UNREADABLE("RNK-CONNECTOR-001"),
     /** A setting that is not a number in the permitted range. */

@@ -1,11 +1,11 @@
 package io.runink.connector.program;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of programs that run as sources or tasks. */
-enum ProgramError implements DeclaredError {
+enum ProgramError implements ErrorCode.Declared {
     /** An option, configuration or catalog is invalid. */
     OPTION("RNK-PROGRAM-001", ErrorType.USER),
     /** The program exited with a status other than 0. */

@@ -1,11 +1,11 @@
 package io.runink.connector.sftp;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing an SFTP server. */
-enum SftpError implements DeclaredError {
+enum SftpError implements ErrorCode.Declared {
     /** An option or secret is invalid. */
     OPTION("RNK-SFTP-001", ErrorType.USER),
     /** The server does not respond. */

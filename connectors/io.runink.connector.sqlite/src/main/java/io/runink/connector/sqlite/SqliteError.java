@@ -1,11 +1,11 @@
 package io.runink.connector.sqlite;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in reading a SQLite file. See {@code docs/errors/sqlite.md}. */
-enum SqliteError implements DeclaredError {
+enum SqliteError implements ErrorCode.Declared {
     /** The file is not a SQLite database, or is corrupt. */
     DAMAGED("RNK-SQLITE-001"),
     NO_TABLE("RNK-SQLITE-002"),

@@ -1,12 +1,12 @@
 package io.runink.web.http;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The errors of the HTTP server; {@code docs/errors/web.md} explains each. */
-public enum WebError implements DeclaredError {
+public enum WebError implements ErrorCode.Declared {
     CANNOT_LISTEN("001", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     TLS_NEEDED("002", ErrorType.USER, ExitStatus.REFUSED),
     BAD_CERTIFICATE("003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -43,7 +43,7 @@ public enum WebError implements DeclaredError {
             case CHANGED -> ErrorCategory.PRECONDITION_FAILED;
             case TOO_LARGE -> ErrorCategory.TOO_LARGE;
             case TOO_MANY -> ErrorCategory.RATE_LIMITED;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

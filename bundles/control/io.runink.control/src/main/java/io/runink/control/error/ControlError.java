@@ -1,11 +1,11 @@
 package io.runink.control.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors that reject a run before it starts. Explained in {@code docs/errors/control.md}. */
-public enum ControlError implements DeclaredError {
+public enum ControlError implements ErrorCode.Declared {
     HERD_UNKNOWN("RNK-CONTROL-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     ISOLATION("RNK-CONTROL-002", ErrorType.RESOURCES, ExitStatus.REFUSED),
     SOURCE("RNK-CONTROL-003", ErrorType.USER, ExitStatus.BAD_INPUT),

@@ -1,11 +1,11 @@
 package io.runink.retention.catalog;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for the run history and other retained files. */
-public enum RetentionError implements DeclaredError {
+public enum RetentionError implements ErrorCode.Declared {
     NOT_RECORDED("001"),
     NOT_READ("002");
 

@@ -1,11 +1,11 @@
 package io.runink.agent.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in the execution of a run. {@code docs/errors/agent.md} explains each by its code. */
-public enum AgentError implements DeclaredError {
+public enum AgentError implements ErrorCode.Declared {
     INPUT("RNK-AGENT-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     OUTPUT("RNK-AGENT-002", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     SLICE_SIGNAL("RNK-AGENT-003", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED),

@@ -94,15 +94,6 @@ public final class ClusterOutput implements RunOutputs {
             String self,
             @Nullable NodeLink link,
             HomeReplica replica,
-            Predicate<String> finished) {
-        this(home, self, link, replica, finished, (_, nodes) -> nodes);
-    }
-
-    private ClusterOutput(
-            Path home,
-            String self,
-            @Nullable NodeLink link,
-            HomeReplica replica,
             Predicate<String> finished,
             BiFunction<String, List<String>, List<String>> trusted) {
         this.trusted = trusted;

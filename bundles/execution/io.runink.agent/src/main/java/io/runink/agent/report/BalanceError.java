@@ -1,11 +1,11 @@
 package io.runink.agent.report;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Rows that are not accounted for; {@code docs/errors/balance.md} explains it. */
-public enum BalanceError implements DeclaredError {
+public enum BalanceError implements ErrorCode.Declared {
     UNBALANCED;
 
     @Override

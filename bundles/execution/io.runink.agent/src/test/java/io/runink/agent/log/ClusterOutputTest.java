@@ -88,7 +88,13 @@ final class ClusterOutputTest {
     }
 
     private Page read(String after, int tail) {
-        return new ClusterOutput(homes.resolve("n1"), "n1", link, replica, _ -> finished)
+        return new ClusterOutput(
+                        homes.resolve("n1"),
+                        "n1",
+                        link,
+                        replica,
+                        _ -> finished,
+                        (_, nodes) -> nodes)
                 .read("r", "", after, tail);
     }
 

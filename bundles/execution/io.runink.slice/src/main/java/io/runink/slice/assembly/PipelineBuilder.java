@@ -41,6 +41,7 @@ import io.runink.slice.sink.Sink;
 import io.runink.slice.sink.SinkOrigins;
 import io.runink.slice.sink.SinkStage;
 import io.runink.slice.sink.StagedOutput;
+import io.runink.slice.split.GroupedSources;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.SinkWriter;
@@ -133,7 +134,8 @@ public final class PipelineBuilder {
     }
 
     private Pipeline build() throws IOException {
-        SourceBuilder sources = new SourceBuilder(context, edges, outputs, report, inputs);
+        SourceBuilder sources =
+                new SourceBuilder(context, edges, outputs, report, inputs, new GroupedSources());
         for (String name : context.claim().slice().nodes().reversed()) {
             NodeLock lock = new NodeLock(time);
             switch (context.dag().node(name)) {

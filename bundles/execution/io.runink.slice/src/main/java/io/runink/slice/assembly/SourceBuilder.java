@@ -76,14 +76,6 @@ record SourceBuilder(
         QualityReport report,
         List<DigestedFiles> inputs,
         GroupedSources group) {
-    SourceBuilder(
-            SliceContext context,
-            EdgeBuilder edges,
-            OutputBuilder outputs,
-            QualityReport report,
-            List<DigestedFiles> inputs) {
-        this(context, edges, outputs, report, inputs, new GroupedSources());
-    }
 
     /**
      * The mapping of a connector's rows to batches.

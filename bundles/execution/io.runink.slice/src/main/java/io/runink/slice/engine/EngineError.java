@@ -1,11 +1,11 @@
 package io.runink.slice.engine;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for engines, documented in {@code docs/errors/engine.md}. */
-public enum EngineError implements DeclaredError {
+public enum EngineError implements ErrorCode.Declared {
     /** The engine is unreachable or not installed. */
     AWAY("001", ErrorType.EXTERNAL),
     /** The engine failed, or a part failed on every attempt. */

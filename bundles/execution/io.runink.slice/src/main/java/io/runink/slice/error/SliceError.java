@@ -8,12 +8,12 @@ import static io.runink.api.error.ExitStatus.BAD_INPUT;
 import static io.runink.api.error.ExitStatus.DEFECT;
 import static io.runink.api.error.ExitStatus.RUN_FAILED;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes of the slice runtime. */
-public enum SliceError implements DeclaredError {
+public enum SliceError implements ErrorCode.Declared {
     /** The claim is inconsistent or unreadable. */
     CLAIM_REFUSED("RNK-SLICE-001", INTERNAL, DEFECT),
     /** The DAG's classes are unreadable or exceed the limits. */

@@ -1,11 +1,11 @@
 package io.runink.slice.repair;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for repairing rejected rows, documented in {@code docs/errors/repair.md}. */
-enum RepairError implements DeclaredError {
+enum RepairError implements ErrorCode.Declared {
     /** An assignment is not a valid expression over the row. */
     EXPRESSION("001"),
     /** Several rows start on the same line, so the rejected one cannot be identified. */

@@ -1,11 +1,11 @@
 package io.runink.slice.source;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for problems with a whole source, documented in {@code docs/errors/source.md}. */
-enum SourceError implements DeclaredError {
+enum SourceError implements ErrorCode.Declared {
     /** The source's column names do not match the contract. */
     COLUMNS_MISSING("RNK-SOURCE-001"),
     /** A column name occurs twice. */

@@ -1,11 +1,11 @@
 package io.runink.audit.check;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for workspace checks. Explained in {@code docs/errors/check.md}. */
-public enum CheckError implements DeclaredError {
+public enum CheckError implements ErrorCode.Declared {
     NO_SCENARIO("001", ExitStatus.BAD_INPUT),
     NAME_TAKEN("002", ExitStatus.BAD_INPUT),
     NO_CONTRACT("003", ExitStatus.BAD_INPUT),

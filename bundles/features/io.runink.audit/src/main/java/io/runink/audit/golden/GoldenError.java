@@ -2,7 +2,7 @@ package io.runink.audit.golden;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.QueryThreads;
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.service.Caller;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Error codes for golden tests, explained in {@code docs/errors/golden.md}. */
-public enum GoldenError implements DeclaredError {
+public enum GoldenError implements ErrorCode.Declared {
     NONE("001", ExitStatus.BAD_INPUT),
     INPUT_MISSING("002", ExitStatus.BAD_INPUT),
     UNREADABLE("003", ExitStatus.BAD_INPUT),

@@ -44,20 +44,14 @@ public final class ErasureLock implements NodeResponder {
      * @param action receives a fence, which throws if another node has taken over the lock
      */
     public static <T> T holding(
-            ServiceStore store,
-            Barn platformBarn,
-            Supplier<NodeLink> link,
-            Function<Runnable, T> action) {
+            ServiceStore store, Barn barn, Supplier<NodeLink> link, Function<Runnable, T> action) {
         synchronized (LOCAL) {
-            return store.usesFacts()
-                    ? inCluster(platformBarn, link, action)
-                    : action.apply(() -> {});
+            return store.usesFacts() ? inCluster(barn, link, action) : action.apply(() -> {});
         }
     }
 
     private static <T> T inCluster(
-            Barn platformBarn, Supplier<NodeLink> link, Function<Runnable, T> action) {
-        Barn barn = platformBarn;
+            Barn barn, Supplier<NodeLink> link, Function<Runnable, T> action) {
         String own = barn.node() + " " + UUID.randomUUID();
         held = own;
         try {
@@ -65,7 +59,7 @@ public final class ErasureLock implements NodeResponder {
                     barn,
                     KEY,
                     seen -> {
-                        if (seen != null && !isAbandoned(platformBarn, link, seen)) {
+                        if (seen != null && !isAbandoned(barn, link, seen)) {
                             throw taken(seen);
                         }
                         return own;
@@ -86,8 +80,7 @@ public final class ErasureLock implements NodeResponder {
         }
     }
 
-    private static boolean isAbandoned(Barn platformBarn, Supplier<NodeLink> link, String lock) {
-        Barn barn = platformBarn;
+    private static boolean isAbandoned(Barn barn, Supplier<NodeLink> link, String lock) {
         NodeState holder = barn.image().nodes().get(node(lock));
         boolean lost = holder == null || holder.status() == NodeState.Status.LOST;
         return node(lock).equals(barn.node())

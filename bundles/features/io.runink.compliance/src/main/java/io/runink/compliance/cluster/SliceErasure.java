@@ -38,8 +38,7 @@ public final class SliceErasure implements NodeResponder {
      *
      * @throws io.runink.api.error.RuninkException if a run is still using a reused slice
      */
-    public static List<String> erase(Barn platformBarn, ApprovalServices approval, String herd) {
-        Barn barn = platformBarn;
+    public static List<String> erase(Barn barn, ApprovalServices approval, String herd) {
         requireRetired(approval.slices().get().retire(herd), herd);
         if (barn.alone()) {
             return List.of();

@@ -12,6 +12,7 @@ import io.runink.api.deploy.ProjectUpdate;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.service.Revision;
+import io.runink.service.deploy.DeploymentListener;
 import io.runink.service.deploy.ProjectService.ApplyOutcome;
 import io.runink.service.deploy.ProjectService.ApplyResult;
 import io.runink.servicekit.context.ServiceContext;
@@ -115,8 +116,10 @@ record ProjectChange(
                         content.renamed(),
                         changesEnvironment() ? herd : null,
                         content.scripts());
+        // Without the listener, a removal would leave its consumers behind unreported.
+        DeploymentListener listener = planning.listener().get();
         context.barn().submit(new BarnCommand.ApplyProject(update, Instant.now()));
-        return result(update, content);
+        return result(update, content, listener);
     }
 
     /**
@@ -156,7 +159,7 @@ record ProjectChange(
         }
     }
 
-    private ApplyResult result(ProjectUpdate update, Content content) {
+    private ApplyResult result(ProjectUpdate update, Content content, DeploymentListener listener) {
         Project after =
                 context.platformBarn()
                         .image()
@@ -195,6 +198,6 @@ record ProjectChange(
                         .toList(),
                 reset,
                 context.kernel().server(),
-                planning.listener().get().removed(context.caller(), removed, image));
+                listener.removed(context.caller(), removed, image));
     }
 }

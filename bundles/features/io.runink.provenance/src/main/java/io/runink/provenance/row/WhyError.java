@@ -1,12 +1,12 @@
 package io.runink.provenance.row;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of row provenance; {@code docs/errors/why.md} explains each. */
-enum WhyError implements DeclaredError {
+enum WhyError implements ErrorCode.Declared {
     NOT_WRITTEN("001"),
     CHANGED("002"),
     NO_ROW("003"),
@@ -32,7 +32,7 @@ enum WhyError implements DeclaredError {
         return switch (this) {
             case NO_ROW -> ErrorCategory.NOT_FOUND;
             case CHANGED -> ErrorCategory.CONFLICT;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

@@ -1,12 +1,12 @@
 package io.runink.quarantine.queue;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of repairing rejected rows; {@code docs/errors/quarantine.md} explains each. */
-public enum QuarantineError implements DeclaredError {
+public enum QuarantineError implements ErrorCode.Declared {
     /** No selected row is open. */
     NOTHING_OPEN("001", ExitStatus.BAD_INPUT),
     /** The queue does not contain the specified rows, rule or file. */
@@ -61,7 +61,7 @@ public enum QuarantineError implements DeclaredError {
     public ErrorCategory category() {
         return switch (this) {
             case NOTHING_OPEN, SOURCE_CHANGED, OVERTAKEN, UNPUBLISHED -> ErrorCategory.CONFLICT;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

@@ -1,11 +1,11 @@
 package io.runink.authoring.contract;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Lint codes for contract constructs that are valid but probably mistakes. */
-public enum ContractLintFinding implements DeclaredError {
+public enum ContractLintFinding implements ErrorCode.Declared {
     UNMASKED("RNK-CONTRACT-101", false),
     INEXACT_MONEY("RNK-CONTRACT-102", false),
     OPTIONAL_KEY("RNK-CONTRACT-103", false),

@@ -1,11 +1,11 @@
 package io.runink.authoring.herd;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for herd definitions. */
-public enum HerdError implements DeclaredError {
+public enum HerdError implements ErrorCode.Declared {
     TOO_LARGE("RNK-HERD-001"),
     SYNTAX("RNK-HERD-002"),
     ID("RNK-HERD-003"),

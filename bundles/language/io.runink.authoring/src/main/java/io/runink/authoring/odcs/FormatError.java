@@ -1,11 +1,11 @@
 package io.runink.authoring.odcs;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for contracts in formats other than Java. */
-public enum FormatError implements DeclaredError {
+public enum FormatError implements ErrorCode.Declared {
     SYNTAX("RNK-FORMAT-001"),
     VERSION("RNK-FORMAT-002"),
     MISSING_KEY("RNK-FORMAT-003"),

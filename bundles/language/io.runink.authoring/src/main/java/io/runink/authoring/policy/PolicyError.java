@@ -1,11 +1,11 @@
 package io.runink.authoring.policy;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for policy files. */
-public enum PolicyError implements DeclaredError {
+public enum PolicyError implements ErrorCode.Declared {
     SYNTAX("RNK-POLICY-001"),
     UNKNOWN_KEY("RNK-POLICY-002"),
     VALUE("RNK-POLICY-003"),

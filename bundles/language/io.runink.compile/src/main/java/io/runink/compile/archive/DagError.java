@@ -1,11 +1,11 @@
 package io.runink.compile.archive;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for invalid DAG files, documented in {@code docs/errors/dag.md}. */
-public enum DagError implements DeclaredError {
+public enum DagError implements ErrorCode.Declared {
     UNREADABLE("RNK-DAG-001"),
     NO_DAG("RNK-DAG-002"),
     TOO_LARGE("RNK-DAG-003"),

@@ -1,11 +1,11 @@
 package io.runink.compile.diagnostic;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for scenario compilation, documented in {@code docs/errors/compile.md}. */
-public enum CompileError implements DeclaredError {
+public enum CompileError implements ErrorCode.Declared {
     SCENARIO_UNREADABLE("RNK-COMPILE-001"),
     NOT_UTF8("RNK-COMPILE-002"),
     TOO_LARGE("RNK-COMPILE-003"),

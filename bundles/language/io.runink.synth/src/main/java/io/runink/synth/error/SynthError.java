@@ -1,11 +1,11 @@
 package io.runink.synth.error;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for data generation, explained in {@code docs/errors/synth.md}. */
-public enum SynthError implements DeclaredError {
+public enum SynthError implements ErrorCode.Declared {
     /** The scenario has several sources, and the file does not identify one. */
     SOURCE_UNCLEAR("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** The source's scheme is not a format that synth can write. */

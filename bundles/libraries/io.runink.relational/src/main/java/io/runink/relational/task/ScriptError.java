@@ -5,7 +5,7 @@ import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of tasks that run SQL. */
-public enum ScriptError implements ErrorCode {
+public enum ScriptError implements ErrorCode.Declared {
     /** The script or an option is invalid. */
     INVALID("RNK-SCRIPT-001", ErrorType.USER, ExitStatus.BAD_INPUT),
     /** The script cannot run in one transaction. */
@@ -21,28 +21,14 @@ public enum ScriptError implements ErrorCode {
     /** The task's key cannot be stored. */
     COMMIT_LOG("RNK-SCRIPT-007", ErrorType.USER, ExitStatus.BAD_INPUT);
 
-    private final String code;
-    private final ErrorType type;
-    private final ExitStatus exit;
+    private final Declaration declaration;
 
     ScriptError(String code, ErrorType type, ExitStatus exit) {
-        this.code = code;
-        this.type = type;
-        this.exit = exit;
+        declaration = new Declaration(code, type, exit);
     }
 
     @Override
-    public String code() {
-        return code;
-    }
-
-    @Override
-    public ErrorType type() {
-        return type;
-    }
-
-    @Override
-    public ExitStatus exit() {
-        return exit;
+    public Declaration declaration() {
+        return declaration;
     }
 }

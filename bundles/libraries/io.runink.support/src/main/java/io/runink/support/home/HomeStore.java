@@ -67,7 +67,7 @@ public interface HomeStore {
 
     /**
      * Returns whether locks and settings are facts of a cluster. Unlike the Barn, a standalone home
-     * answers at once. Do not use the result for decisions about files.
+     * responds at once. Do not use the result for decisions about files.
      */
     default boolean usesFacts() {
         return replica().active();

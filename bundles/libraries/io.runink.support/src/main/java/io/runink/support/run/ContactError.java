@@ -1,11 +1,11 @@
 package io.runink.support.run;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** The error of {@link Contact}, explained in {@code docs/errors/control.md}. */
-enum ContactError implements DeclaredError {
+enum ContactError implements ErrorCode.Declared {
     LOST;
 
     @Override

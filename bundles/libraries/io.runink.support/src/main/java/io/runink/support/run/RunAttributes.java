@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run records besides its DAG and datasets. The attributes are stored in the map {@code
- * again}, under keys that begin with a slash, because older nodes retain and ignore those. The
- * other keys are sources that reread rows. No other internal class reads or writes that map.
+ * The attributes that a run records besides its DAG and datasets. The attributes are stored in the
+ * map {@code again}, under keys that begin with a slash, because older nodes retain and ignore
+ * those. The other keys are sources that reread rows. No other internal class reads or writes that
+ * map.
  *
  * @param entries the stored form
  */

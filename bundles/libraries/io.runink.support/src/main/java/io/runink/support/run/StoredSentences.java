@@ -46,7 +46,7 @@ public final class StoredSentences {
             return subject + ending;
         }
 
-        /** Returns the kind of the last of some events; the schedule if there is none. */
+        /** Returns the kind of the last of some events; without events, the schedule. */
         public static RunCause.Kind last(String events) {
             return Stream.of(values())
                     .filter(it -> events.endsWith(it.ending))

@@ -1,11 +1,11 @@
 package io.runink.lineage.file;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for storing and delivering lineage. */
-public enum LineageError implements DeclaredError {
+public enum LineageError implements ErrorCode.Declared {
     NOT_WRITTEN("001", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     BAD_RUN_ID("002", ErrorType.INTERNAL, ExitStatus.DEFECT),
     NOT_READ("003", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),

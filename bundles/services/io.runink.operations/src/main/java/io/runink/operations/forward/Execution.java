@@ -11,7 +11,6 @@ import io.runink.service.Workspace;
 import io.runink.service.cluster.ClusterAdmin;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.InternalRuns;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.file.TemporaryFolder;
 import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.ForwardingService;
@@ -103,8 +102,7 @@ final class Execution implements CallListener {
 
     /** The file is deleted as soon as it is open, so that it does not outlast the transfer. */
     private Object backup(Caller caller, Message.BackupOptions options) throws IOException {
-        try (TemporaryFolder scratch =
-                InternalRuns.scratch(new ServiceContext(services, caller).kernel())) {
+        try (TemporaryFolder scratch = InternalRuns.scratch(services.kernel())) {
             Path path = scratch.path().resolve("backup");
             Caller local =
                     new Caller(

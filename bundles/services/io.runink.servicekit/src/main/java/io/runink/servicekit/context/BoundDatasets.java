@@ -30,8 +30,7 @@ public record BoundDatasets(
     private static final Set<String> SELECTING = Set.of("sheet", "table", "range");
 
     /** Resolves the datasets of a DAG whose connections and replaced URIs are bound. */
-    public static BoundDatasets of(DatasetUris datasetUris, Dag bound, Set<String> redirected) {
-        DatasetUris uris = datasetUris;
+    public static BoundDatasets of(DatasetUris uris, Dag bound, Set<String> redirected) {
         Map<String, Map<String, List<String>>> selections = new HashMap<>();
         Map<String, String> patterns = uris.patterns(bound);
         for (Node.Source source : bound.nodes(Node.Source.class).toList()) {

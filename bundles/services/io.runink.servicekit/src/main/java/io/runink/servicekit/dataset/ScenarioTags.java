@@ -3,7 +3,6 @@ package io.runink.servicekit.dataset;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.scenario.ScenarioStyle;
-import io.runink.servicekit.context.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,8 +55,7 @@ public final class ScenarioTags {
     }
 
     /** Formats a scenario file as {@code runi check} requires. Other files are left unchanged. */
-    public static String formatted(
-            ServiceContext context, Supplier<ScenarioStyle> style, String file, String text) {
+    public static String formatted(Supplier<ScenarioStyle> style, String file, String text) {
         return file.endsWith(".dsl") ? style.get().format(file, text).orThrow() : text;
     }
 

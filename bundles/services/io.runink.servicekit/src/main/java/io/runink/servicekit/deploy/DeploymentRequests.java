@@ -27,7 +27,7 @@ public final class DeploymentRequests {
      * Returns a deployment by its name.
      *
      * @param herd empty for any
-     * @throws io.runink.api.error.RuninkException if there is none, or more than one
+     * @throws io.runink.api.error.RuninkException unless exactly one deployment matches
      */
     public static Deployed find(ServiceContext context, String herd, String name) {
         Collection<Deployed> all = context.barn().image().automation().deployments().values();

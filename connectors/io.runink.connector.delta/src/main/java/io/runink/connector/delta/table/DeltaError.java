@@ -1,11 +1,11 @@
 package io.runink.connector.delta.table;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors of the Delta Lake connector. */
-public enum DeltaError implements DeclaredError {
+public enum DeltaError implements ErrorCode.Declared {
     /** The URI or an option is invalid, or an option is missing. */
     OPTION("RNK-DELTA-001", ErrorType.USER),
     /** There is no table at the URI. */

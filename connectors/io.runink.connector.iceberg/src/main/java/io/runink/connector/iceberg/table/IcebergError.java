@@ -1,11 +1,11 @@
 package io.runink.connector.iceberg.table;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing an Iceberg table. */
-public enum IcebergError implements DeclaredError {
+public enum IcebergError implements ErrorCode.Declared {
     /** The URI does not name a table. */
     ADDRESS("RNK-ICEBERG-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */

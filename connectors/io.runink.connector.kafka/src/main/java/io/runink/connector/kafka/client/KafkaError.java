@@ -1,11 +1,11 @@
 package io.runink.connector.kafka.client;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a Kafka cluster. */
-public enum KafkaError implements DeclaredError {
+public enum KafkaError implements ErrorCode.Declared {
     /** The URI lacks a broker or a required topic. */
     ADDRESS("RNK-KAFKA-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */

@@ -1,11 +1,11 @@
 package io.runink.connector.parquet.file;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a Parquet file. */
-public enum ParquetError implements DeclaredError {
+public enum ParquetError implements ErrorCode.Declared {
     /** A setting is not a number in the permitted range. */
     SETTING_INVALID("RNK-PARQUET-001"),
     /** The file is corrupt. */

@@ -1,11 +1,11 @@
 package io.runink.connector.postgres.server;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Errors in accessing a PostgreSQL server. */
-public enum PostgresError implements DeclaredError {
+public enum PostgresError implements ErrorCode.Declared {
     /** The URI lacks a database or has too many parts. */
     ADDRESS("RNK-POSTGRES-001", ErrorType.USER),
     /** An option is missing or conflicts with another. */

@@ -1,12 +1,12 @@
 package io.runink.connector.snowflake.server;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 import io.runink.relational.SqlError;
 
 /** The errors of this connector, which docs/errors/snowflake.md explains. */
-public enum SnowflakeError implements DeclaredError {
+public enum SnowflakeError implements ErrorCode.Declared {
     ADDRESS("RNK-SNOWFLAKE-001", ErrorType.USER),
     OPTION("RNK-SNOWFLAKE-002", ErrorType.USER),
     PRIVATE_KEY("RNK-SNOWFLAKE-003", ErrorType.USER),

@@ -1,12 +1,12 @@
 package io.runink.barn.state.decision;
 
-import io.runink.api.error.DeclaredError;
 import io.runink.api.error.ErrorCategory;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for commands that the Barn rejects and for failures of the Barn itself. */
-public enum BarnError implements DeclaredError {
+public enum BarnError implements ErrorCode.Declared {
     UNKNOWN_HERD("001", ErrorType.USER, ExitStatus.BAD_INPUT),
     RUN_TAKEN("002", ErrorType.INTERNAL, ExitStatus.DEFECT),
     CONTRACT_CHANGED("003", ErrorType.USER, ExitStatus.BAD_INPUT),
@@ -106,7 +106,7 @@ public enum BarnError implements DeclaredError {
             case STALE_PLAN, OTHER_PROJECT, SCENARIO_IN_USE, FACT_CHANGED -> ErrorCategory.CONFLICT;
             case COMPACTED, FUTURE_REVISION -> ErrorCategory.GONE;
             case NO_ANSWER, CLOSED, NOT_REPLICATED, NOT_CURRENT -> ErrorCategory.UNAVAILABLE;
-            default -> DeclaredError.super.category();
+            default -> ErrorCode.Declared.super.category();
         };
     }
 }

@@ -104,7 +104,7 @@ final class AggregateFunctions {
         DataType whole = DataType.of(DataType.Kind.INT64);
         if (function.equals("count") && name.isEmpty()) {
             Columns.require(output, whole);
-            return new Count(state(Count.STATE_BYTES), -1);
+            return new Count(state(Counter.STATE_BYTES), -1);
         }
         int column = Columns.place(input, name);
         inputs.set(column);
@@ -112,12 +112,12 @@ final class AggregateFunctions {
         return switch (function) {
             case "count" -> {
                 Columns.require(output, whole);
-                yield new Count(state(Count.STATE_BYTES), column);
+                yield new Count(state(Counter.STATE_BYTES), column);
             }
             case "count_distinct" -> {
                 Columns.require(output, whole);
                 yield new DistinctCount(
-                        state(DistinctCount.STATE_BYTES),
+                        state(Counter.STATE_BYTES),
                         column,
                         new SpilledKeySet(distinctBytes, spill));
             }

@@ -2,17 +2,11 @@ package io.runink.step.gather.aggregate;
 
 import io.runink.spill.ColumnReader;
 import io.runink.spill.GroupTable;
-import io.runink.spill.RowBytes;
-import org.apache.arrow.vector.BigIntVector;
-import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
 /** Counts rows, or the non-null values of a column. */
-final class Count implements Accumulator {
+final class Count extends Counter {
 
-    static final int STATE_BYTES = 8;
-
-    private final int place;
     private final int column;
     private final ColumnReader values = new ColumnReader();
 
@@ -23,7 +17,7 @@ final class Count implements Accumulator {
      * @param column the column whose values are counted, or -1 to count rows
      */
     Count(int place, int column) {
-        this.place = place;
+        super(place);
         this.column = column;
     }
 
@@ -42,22 +36,5 @@ final class Count implements Accumulator {
             }
         }
         return count;
-    }
-
-    @Override
-    public void save(GroupTable groups, long group, RowBytes into) {
-        into.putLong(groups.get(group, place));
-    }
-
-    @Override
-    public int merge(GroupTable groups, long group, byte[] from, int offset) {
-        long sum = groups.get(group, place) + RowBytes.getLong(from, offset);
-        groups.set(group, place, sum);
-        return offset + STATE_BYTES;
-    }
-
-    @Override
-    public void write(GroupTable groups, long group, FieldVector into, int row) {
-        ((BigIntVector) into).setSafe(row, groups.get(group, place));
     }
 }

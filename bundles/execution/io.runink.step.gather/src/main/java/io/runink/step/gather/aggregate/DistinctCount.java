@@ -6,19 +6,14 @@ import io.runink.spill.KeyPart;
 import io.runink.spill.RowBytes;
 import io.runink.spill.SpilledKeySet;
 import java.util.List;
-import org.apache.arrow.vector.BigIntVector;
-import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
 /**
  * Counts distinct values exactly. A single set contains the values of all groups, so a value is
  * counted once even if its group's state spills in between.
  */
-final class DistinctCount implements Accumulator {
+final class DistinctCount extends Counter {
 
-    static final int STATE_BYTES = 8;
-
-    private final int place;
     private final KeyEncoder encoder;
     private final SpilledKeySet seen;
     private final RowBytes value = new RowBytes();
@@ -30,7 +25,7 @@ final class DistinctCount implements Accumulator {
      * @param column the column whose values are counted
      */
     DistinctCount(int place, int column, SpilledKeySet seen) {
-        this.place = place;
+        super(place);
         this.encoder = new KeyEncoder(List.of(new KeyPart(column)));
         this.seen = seen;
     }
@@ -50,23 +45,6 @@ final class DistinctCount implements Accumulator {
             }
         }
         return count;
-    }
-
-    @Override
-    public void save(GroupTable groups, long group, RowBytes into) {
-        into.putLong(groups.get(group, place));
-    }
-
-    @Override
-    public int merge(GroupTable groups, long group, byte[] from, int offset) {
-        long sum = groups.get(group, place) + RowBytes.getLong(from, offset);
-        groups.set(group, place, sum);
-        return offset + STATE_BYTES;
-    }
-
-    @Override
-    public void write(GroupTable groups, long group, FieldVector into, int row) {
-        ((BigIntVector) into).setSafe(row, groups.get(group, place));
     }
 
     @Override

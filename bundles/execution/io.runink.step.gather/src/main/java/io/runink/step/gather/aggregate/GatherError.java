@@ -1,11 +1,11 @@
 package io.runink.step.gather.aggregate;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes of the steps that combine rows. */
-enum GatherError implements DeclaredError {
+enum GatherError implements ErrorCode.Declared {
     /** A sum is too large for its column's type. */
     SUM_TOO_LARGE;
 

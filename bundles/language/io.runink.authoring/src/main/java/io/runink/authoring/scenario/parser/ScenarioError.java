@@ -1,11 +1,11 @@
 package io.runink.authoring.scenario.parser;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Error codes for scenario files. */
-public enum ScenarioError implements DeclaredError {
+public enum ScenarioError implements ErrorCode.Declared {
     TOO_LARGE("RNK-SCENARIO-001"),
     NO_SCENARIO("RNK-SCENARIO-002"),
     UNEXPECTED_LINE("RNK-SCENARIO-003"),

@@ -1,11 +1,11 @@
 package io.runink.authoring.scenario.style;
 
-import io.runink.api.error.DeclaredError;
+import io.runink.api.error.ErrorCode;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
 
 /** Lint codes for scenario constructs that are valid but probably mistakes. */
-public enum ScenarioLintFinding implements DeclaredError {
+public enum ScenarioLintFinding implements ErrorCode.Declared {
     NAME_UNUSED("RNK-LINT-001", ExitStatus.FINDINGS),
     SENTENCE_UNBOUND("RNK-LINT-002", ExitStatus.DONE),
     NO_DLQ("RNK-LINT-003", ExitStatus.FINDINGS),
