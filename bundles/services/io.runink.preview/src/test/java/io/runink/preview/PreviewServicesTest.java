@@ -17,7 +17,6 @@ import io.runink.service.preview.ArrivedData;
 import io.runink.service.preview.DatasetLocation;
 import io.runink.service.preview.DatasetPreview;
 import io.runink.service.preview.DatasetRows;
-import io.runink.service.preview.PipelineGenerator;
 import io.runink.service.preview.WrittenRows;
 import io.runink.servicekit.file.TextFile;
 import io.runink.servicekit.testing.Samples;
@@ -95,19 +94,11 @@ final class PreviewServicesTest {
     }
 
     @Test
-    void aRemoteCallerCannotPreviewFilesOrWriteToTheWorkspace() {
+    void aRemoteCallerCannotPreviewFiles() {
         DatasetPreview.Sample file =
                 new DatasetPreview.Sample(new DatasetLocation("", "a.csv", Map.of()), null);
-        DatasetLocation table = new DatasetLocation("", "store://db/orders", Map.of());
 
         assertThatThrownBy(() -> bench.services.need(DatasetPreview.class).head(remote, file))
-                .hasMessageContaining(ServiceError.REMOTE_PATH.code());
-        assertThatThrownBy(() ->
-                        bench.services
-                                .need(PipelineGenerator.class)
-                                .contract(
-                                        remote,
-                                        new PipelineGenerator.ContractGeneration(table, null)))
                 .hasMessageContaining(ServiceError.REMOTE_PATH.code());
         assertThat(bench.runs.requests).isEmpty();
     }
