@@ -117,8 +117,8 @@ public final class ReceiversCommand {
                 paramLabel = "KIND",
                 description =
                         "Only alerts of this kind: failed, late, held, quarantine, rejected,"
-                                + " recovered or succeeded (default: all except succeeded)."
-                                + " Repeatable.")
+                                + " drift, approval, outdated, incomplete, recovered or succeeded"
+                                + " (default: all except succeeded). Repeatable.")
         @Nullable List<Notice.Kind> kinds;
     }
 
