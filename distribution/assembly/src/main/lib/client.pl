@@ -94,8 +94,11 @@ my $asks = $typed && $terminal && ($arguments[0] // q{}) eq 'run' && !grep { $_ 
 local $SIG{INT}  = $asks ? \&ask : 'DEFAULT';
 local $SIG{TERM} = $asks ? \&ask : 'DEFAULT';
 
-# Standard input is empty: bin/runi keeps commands that read it for the other client.
-tell_kernel('Q', $request) and tell_kernel('I', q{}) or java('again');
+tell_kernel('Q', $request) or java('again');
+
+# Standard input is empty: bin/runi keeps commands that read it for the other client. This write
+# fails if the kernel has already finished, so only its response shows whether it took the command.
+tell_kernel('I', q{});
 
 my $buffer = q{};
 

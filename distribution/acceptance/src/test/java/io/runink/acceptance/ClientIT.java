@@ -38,6 +38,7 @@ final class ClientIT {
                 assertThat(quick).as("%s", command).isEqualTo(java.run(words));
             }
             assertThat(readByHead(runi.folder())).startsWith("HERD");
+            aSlowClientExecutesItsCommandOnce(runi);
         } finally {
             long pid = runi.run("server", "status", "--json").json().path("pid").asLong();
             Process waits = runi.start("run", "--dag", dag(runi), "--json");
@@ -47,6 +48,24 @@ final class ClientIT {
             assertThat(runi.said(waits)).containsPattern("run '[-0-9a-f]+' may still complete");
         }
         theSocketOfAKilledServerKeepsNobodyFromWorking(runi);
+    }
+
+    /** On a busy machine, the kernel can finish a command before the client's next write. */
+    private void aSlowClientExecutesItsCommandOnce(Runi runi) throws IOException {
+        runi.write(
+                "perl/SlowWrites.pm",
+                """
+                *CORE::GLOBAL::syswrite = sub {
+                    my $sent = CORE::syswrite $_[0], $_[1];
+                    sleep 1 if $sent;
+                    return $sent;
+                };
+                1;
+                """);
+        Runi slow = runi.at(runi.folder()).with("PERL5OPT", "-Iperl -MSlowWrites");
+        runi.run("engine", "add", "once", "local:1", "--staging", root.toString()).exits(0);
+
+        assertThat(slow.run("engine", "remove", "once").exits(0).out()).contains("Removed");
     }
 
     private static void theSocketOfAKilledServerKeepsNobodyFromWorking(Runi runi) {
