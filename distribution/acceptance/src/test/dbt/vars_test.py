@@ -1,4 +1,4 @@
-"""A scalar keeps its released meaning, and every difference from dbt has a warning and a remedy."""
+"""Every difference from dbt's own --vars has a warning and a remedy."""
 
 import json
 import random
@@ -11,15 +11,22 @@ from dbt.config.utils import parse_cli_vars
 from runink_dbt_vars import argument
 
 SCALARS = [
-    *("NO", "yes", "Off", "True", "FALSE", "null", "NULL", "~", "01234", "-012", "0x1F", "0b11"),
-    *("+41791234567", "1_000", "12:30", "-1:30", "1:30.5", ".5", "1.", "1.5e+3", "-.inf", " 10"),
+    *("NO", "yes", "Off", "tRue", "NULL", "01234", "-012", "0x1F", "0b11"),
+    *("+41791234567", "1_000", "12:30", "-1:30", "1:30.5", ".5", "1.", "-.inf", " 10"),
     *("'EU'", '"EU"', "''", "'it''s'", "'2027-03-28'", "'10'", "true", "false", "0", "-0.50"),
     *("EU", "1e3", "1٣", "a, b", "a: b", "*.csv", "'a','b'", "", "=", "2027-13-01", "2027-03-28"),
     *("!!! a", "{{ env_var('A', 1) }}", "{% if a %}b{% endif %}", "Zürich 🚲"),
 ]
+TYPED = {
+    **dict.fromkeys(("True", "TRUE"), True),
+    **dict.fromkeys(("False", "FALSE"), False),
+    **dict.fromkeys(("null", "Null", "~")),
+    "1.5e+3": 1500.0,
+}
 PIECES = [*"017-+.:_xe'\"~a, ", "30", "no", "null", "true", "2027-03-28"]
 PARAMETERS = {
     "country": {"type": "string", "text": "NO"},
+    "word": {"type": "string", "text": "null"},
     "count": {"type": "integer", "text": "3"},
 }
 
@@ -31,10 +38,10 @@ def read(text):
     return parse_cli_vars(option.removeprefix("--vars="))["v"], warnings
 
 
-def released(text):
-    """Returns the value that dbt got from release 1.1.0."""
+def expected(text):
+    """Returns the value that dbt must get. Except for TYPED, it is that of release 1.1.0."""
     literal = re.fullmatch(r"true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?", text)
-    return json.loads(text) if literal else text
+    return json.loads(text) if literal else TYPED.get(text, text)
 
 
 def native(text):
@@ -51,20 +58,20 @@ def quoted(text):
 
 
 class VarsTest(unittest.TestCase):
-    def check(self, text, expected, warning=None):
+    def check(self, text, wanted, warning=None):
         value, warnings = read(text)
-        self.assertEqual(repr(value), repr(expected), text)
+        self.assertEqual(repr(value), repr(wanted), text)
         self.assertEqual(len(warnings), 1 if warning else 0, (text, warnings))
         for it in warnings:
             self.assertRegex(it, "'v'.*" + warning)
         return warnings
 
-    def test_a_scalar_keeps_its_meaning_and_both_remedies_work(self):
+    def test_a_scalar_has_its_type_or_a_warning_whose_remedies_work(self):
         choose = random.Random(94)
         generated = ["".join(choose.choices(PIECES, k=choose.randint(1, 4))) for _ in range(600)]
-        for text in SCALARS + generated:
-            differs = repr(native(text)) not in (repr(released(text)), repr(text.strip()))
-            for warning in self.check(text, released(text), "--vars would" if differs else None):
+        for text in [*TYPED, *SCALARS, *generated]:
+            differs = repr(native(text)) not in (repr(expected(text)), repr(text.strip()))
+            for warning in self.check(text, expected(text), "--vars would" if differs else None):
                 self.check(re.search(r"put (!!\w+)", warning)[1] + " " + text, native(text))
             self.check(quoted(text), text)
         self.check("!!null", None)
@@ -82,6 +89,7 @@ class VarsTest(unittest.TestCase):
 
     def test_a_parameter_keeps_its_type(self):
         self.check("{country}", "NO")
+        self.check("{word}", "null")
         self.check("{count}", 3)
         self.check("0{count}", "03")
         self.check("[{country}, {count}]", ["NO", 3])

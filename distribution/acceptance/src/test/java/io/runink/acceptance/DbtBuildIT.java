@@ -32,7 +32,7 @@ final class DbtBuildIT {
             {b: 1, a: {c: [2.5, off]}}  |                           |
             {"a": 2027-03-28}           |                           |
             []                          |                           |
-            !!null null                 | null                      |
+            null                        |                           |
             !!bool yes                  | yes                       |
             true                        |                           |
             -0.50                       |                           |
@@ -70,6 +70,7 @@ final class DbtBuildIT {
             !!str {count}               | '3'                       |
             {count}:{count}             | '3:3'                     |
             [{since}]                   | [2027-03-28]              |
+            False                       |                           |
             """;
 
     /** The files besides the model of the variables. Each contributes to a relation. */

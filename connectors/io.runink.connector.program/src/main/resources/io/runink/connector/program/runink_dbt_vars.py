@@ -1,7 +1,7 @@
 """Converts the variables of a task into dbt's option --vars.
 
-A list, a map and a value with a tag are YAML. Other values keep the meaning that they have in
-deployed tasks: only true, false and decimal numbers are not text.
+A value has the type that it has in dbt, unless it could also be meant as text, as NO and 01234
+could. Deployed tasks rely on such text, so it remains text and causes a warning.
 """
 
 import operator
@@ -23,8 +23,8 @@ LITERAL = re.compile(r"true|false|-?(0|[1-9]\d*)(\.\d+)?", re.ASCII)
 # The start of a list, a map or a tag, but not of Jinja.
 YAML = re.compile(r"\[|\{(?![{%#])|!![a-z]")
 
-# The members of lists and maps that nobody means as text, unlike NO, 01234 or 12:30.
-EVIDENT = re.compile(r"(?i)true|false|null|~|-?(0|[1-9]\d*)(\.\d+(e[-+]\d+)?)?")
+# The values that nobody means as text, unlike NO, 01234 or 12:30.
+EVIDENT = re.compile(r"(?ai)true|false|null|~|-?(0|[1-9]\d*)(\.\d+(e[-+]\d+)?)?")
 
 KEEP = "to keep the text, write it as !!str '…' and double its apostrophes"
 
@@ -148,7 +148,8 @@ class Variable:
                     "put that member in quotes, or write it as true, false or a decimal number",
                 )
             return value
-        if LITERAL.fullmatch(self.text):
+        # Models insert the text NULL into their SQL, where dbt's null would become None.
+        if EVIDENT.fullmatch(self.text) and self.text != "NULL":
             return value
         if self.source.startswith(("'", '"')):
             warn(
