@@ -12,6 +12,8 @@ public enum ChangePromise {
     JOIN,
     /** Each member receives only the changes of its table after its bookmark. */
     MEMBERS,
+    /** Values reach the columns that {@code header()} returns, in snapshots and in the log. */
+    COLUMNS,
     /** Transactions arrive in commit order, and their positions sort in that order as text. */
     ORDER,
     /** Only committed transactions arrive, and a full receiver ends the read between two. */
@@ -32,7 +34,7 @@ public enum ChangePromise {
     LATEST_CHANGES,
     /** A truncation is reported in its place among the changes. */
     TRUNCATE,
-    /** A waiting read ends at the first change, or when another thread closes the log. */
+    /** A waiting read ends at the first change, after its time, or when the log is closed. */
     WAIT,
     /** A release frees the log of only that consumer, and can be repeated. */
     RELEASE,

@@ -2,9 +2,11 @@ package io.runink.tck.change;
 
 import static io.runink.tck.fixture.Claims.require;
 
+import io.runink.api.contract.Field;
 import io.runink.spi.change.ChangeConnector;
 import io.runink.spi.change.ChangeLog;
 import io.runink.spi.connector.SourceContext;
+import io.runink.tck.RemotePromises;
 import io.runink.tck.fixture.Declarations;
 import io.runink.tck.fixture.Trial;
 import java.io.IOException;
@@ -51,6 +53,7 @@ record ChangeTrials(LogBench bench, Duration limit) {
             case SNAPSHOT -> this::snapshot;
             case JOIN -> this::join;
             case MEMBERS -> this::members;
+            case COLUMNS -> this::columns;
             case ORDER -> this::order;
             case TRANSACTIONS -> this::transactions;
             case RESUME -> this::resume;
@@ -217,6 +220,22 @@ record ChangeTrials(LogBench bench, Duration limit) {
             found.addAll(subscriber.run(Recording.fullAfter(1)).transactions());
         }
         same("the log of members with different bookmarks", found, expected);
+    }
+
+    private void columns() throws Exception {
+        List<Field> all = RemotePromises.CONTRACT.fields();
+        Table table = bench.table("a");
+        var _ = bench.insert(table, 1, 1);
+        Subscriber reversed = bench.subscriber("all", all.reversed(), table);
+        Subscriber narrow = bench.subscriber("all", all.subList(0, 1), table);
+        same("the snapshot of (name, id)", reversed.run().snapshot, List.of(table.row("n1", "1")));
+        same("the snapshot of (id)", narrow.run().snapshot, List.of(table.row(1, null)));
+        var _ = bench.insert(table, 2, 2);
+        same(
+                "the log of (name, id)",
+                reversed.run().changes(),
+                List.of("INSERT " + table.row("n2", "2")));
+        same("the log of (id)", narrow.run().changes(), List.of("INSERT " + table.row(2, null)));
     }
 
     private void order() throws Exception {
@@ -390,6 +409,9 @@ record ChangeTrials(LogBench bench, Duration limit) {
     private void waiting() throws Exception {
         Table table = bench.table("a");
         Subscriber subscriber = bench.started(table);
+        Recording idle = subscriber.read(Recording.unlimited(), PAUSE, () -> {});
+        same("a read whose time has passed", idle.changes(), List.of());
+        subscriber.bookmarks.putAll(idle.bookmarks);
         Callable<Recording> wait =
                 () -> subscriber.read(Recording.unlimited(), limit.multipliedBy(2), () -> {});
         FutureTask<Recording> woken = start(wait);

@@ -1,6 +1,8 @@
 package io.runink.tck.change;
 
+import io.runink.api.contract.Field;
 import io.runink.spi.change.ChangeConnector;
+import io.runink.tck.RemotePromises;
 import io.runink.tck.fixture.BenchSystem;
 import io.runink.tck.fixture.RemoteBench;
 import java.io.IOException;
@@ -60,7 +62,12 @@ final class LogBench implements AutoCloseable {
 
     /** Creates a consumer that has not read anything yet. */
     Subscriber subscriber(String changes, Table... tables) {
-        subscribers.add(new Subscriber(this, changes, List.of(tables)));
+        return subscriber(changes, RemotePromises.CONTRACT.fields(), tables);
+    }
+
+    /** Creates a consumer whose contract has the given columns. */
+    Subscriber subscriber(String changes, List<Field> columns, Table... tables) {
+        subscribers.add(new Subscriber(this, changes, columns, List.of(tables)));
         return subscribers.getLast();
     }
 

@@ -13,7 +13,6 @@ import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.group.SourceGroup;
 import io.runink.tck.ConnectorSuite;
-import io.runink.tck.RemotePromises;
 import io.runink.tck.fixture.TableRun;
 import io.runink.tck.fixture.Trial;
 import java.io.IOException;
@@ -36,11 +35,11 @@ final class Subscriber {
     private final Contract contract;
     private volatile @Nullable ChangeLog log;
 
-    Subscriber(LogBench bench, String changes, List<Table> members) {
+    Subscriber(LogBench bench, String changes, List<Field> columns, List<Table> members) {
         this.bench = bench;
         this.changes = changes;
         this.members = new ArrayList<>(members);
-        List<Field> fields = new ArrayList<>(RemotePromises.CONTRACT.fields());
+        List<Field> fields = new ArrayList<>(columns);
         if (changes.equals("all")) {
             // The platform supplies this column, which the table does not have.
             DataType text = DataType.of(DataType.Kind.STRING);

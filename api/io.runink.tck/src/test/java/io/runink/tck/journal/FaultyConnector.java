@@ -10,6 +10,7 @@ import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.connector.SplitSource;
 import io.runink.spi.group.SourceGroup;
+import io.runink.tck.RemotePromises;
 import io.runink.tck.sharing.Rows;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -94,7 +95,11 @@ record FaultyConnector(Fault fault, Journal journal) implements ChangeConnector 
             End end =
                     correct.read(
                             members.stream().map(it -> member(it, members)).toList(),
-                            fault == Fault.DOES_NOT_WAIT ? Duration.ZERO : wait,
+                            switch (fault) {
+                                case DOES_NOT_WAIT -> Duration.ZERO;
+                                case WAITS_TOO_LONG -> wait.multipliedBy(100);
+                                default -> wait;
+                            },
                             new Receiver(fault, receiver, members.getFirst()));
             reads++;
             long position = Long.parseLong(end.position());
@@ -144,8 +149,16 @@ record FaultyConnector(Fault fault, Journal journal) implements ChangeConnector 
                     it.secrets(),
                     it.network(),
                     it.options(),
-                    cached ? SourceColumns.of(it.contract()) : it.columns(),
+                    cached ? SourceColumns.of(it.contract()) : columns(it),
                     Long.toString(from));
+        }
+
+        private SourceColumns columns(SourceContext member) {
+            if (fault != Fault.IGNORES_THE_HEADER) {
+                return member.columns();
+            }
+            var _ = member.columns().header(JournalSnapshot.COLUMNS);
+            return SourceColumns.of(RemotePromises.CONTRACT);
         }
 
         @Override

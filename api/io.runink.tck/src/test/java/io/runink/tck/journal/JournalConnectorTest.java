@@ -38,7 +38,7 @@ final class JournalConnectorTest {
                 suite.without(other, "Another fault covers this promise.");
             }
         }
-        if (fault == Fault.IGNORES_CLOSE) {
+        if (fault == Fault.IGNORES_CLOSE || fault == Fault.WAITS_TOO_LONG) {
             suite.within(Duration.ofSeconds(2));
         }
         assertThatThrownBy(suite::verify)
