@@ -146,7 +146,7 @@ final class ExactValuesIT {
                 + ") {}";
     }
 
-    private void run(String contract, String source) throws IOException {
+    private JsonNode run(String contract, String source) throws IOException {
         herd.apply().runi().write("All.java", IMPORTS + contract);
         herd.runi()
                 .write(
@@ -159,7 +159,7 @@ final class ExactValuesIT {
                           @dlq("json://rejected.json")
                         """
                                 .formatted(source));
-        herd.complete("s.dsl");
+        return herd.complete("s.dsl");
     }
 
     private List<String> lines(String file) throws IOException {
@@ -289,14 +289,17 @@ final class ExactValuesIT {
                         {"id":6,"rates":{"k":"a","k":"b"}}
                         {"id":7,"parts":[{"text":"\\ud800"}]}
                         """);
-        run(
-                """
-                record Part(Double n, LocalDate day, String text) {}
-                @Contract(id = "all", version = "1.0.0")
-                record All(int id, List<Part> parts, Map<String, String> rates) {}
-                """,
-                "\"json://in.json\", decimal=\",\", dates=\"dd/MM/yyyy\","
-                        + " missing=[\"N/A\", \"-999\"]");
+        JsonNode report =
+                run(
+                        """
+                        record Part(Double n, LocalDate day, String text) {}
+                        @Contract(id = "all", version = "1.0.0")
+                        record All(int id, List<Part> parts, Map<String, String> rates) {}
+                        """,
+                        "\"json://in.json\", decimal=\",\", dates=\"dd/MM/yyyy\","
+                                + " missing=[\"N/A\", \"-999\"]");
+        assertThat(report.path("warnings").findValuesAsText("code"))
+                .containsOnlyOnce("RNK-SOURCE-012");
         List<String> parts = new ArrayList<>();
         for (String line : lines("out.json")) {
             parts.add(json.readTree(line).path("parts").toString().replace('"', '\''));

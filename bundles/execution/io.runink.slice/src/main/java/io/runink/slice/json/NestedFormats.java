@@ -16,6 +16,12 @@ public interface NestedFormats {
      */
     @Nullable String read(DataType.Kind kind, String value);
 
+    /** Returns the text of a value at the top level, or null if it is a missing value there. */
+    @Nullable String atTopLevel(DataType.Kind kind, String value);
+
+    /** Reports a value that was kept, although it has another meaning at the top level. */
+    void ambiguous();
+
     /** Called after the values of one column in one row were read, possibly more than once. */
     void ended(int row, int column);
 }

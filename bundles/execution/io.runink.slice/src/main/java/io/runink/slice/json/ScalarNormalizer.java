@@ -64,7 +64,8 @@ final class ScalarNormalizer {
             return false;
         }
         normalized.reset();
-        if (MissingValues.among(missing, content.bytes(), 0, content.length()) || !convert()) {
+        if (MissingValues.among(missing, content.bytes(), 0, content.length())
+                || !convert(quoted)) {
             normalized.put("null");
         } else if (converted && lexemes.read(content.bytes(), 0, content.length())) {
             write();
@@ -78,12 +79,20 @@ final class ScalarNormalizer {
     }
 
     /** Applies the source's formats to the content. Returns false if it is a missing value. */
-    private boolean convert() {
+    private boolean convert(boolean quoted) {
         converted = false;
-        if (formats == null || canonical()) {
+        if (formats == null) {
             return true;
         }
         String value = new String(content.bytes(), 0, content.length(), StandardCharsets.UTF_8);
+        if (canonical()) {
+            String other = formats.atTopLevel(type.kind(), value);
+            // The syntax of JSON leaves no doubt about a plain number's decimal separator.
+            if (other == null || (quoted && differs(value, other))) {
+                formats.ambiguous();
+            }
+            return true;
+        }
         String text = formats.read(type.kind(), value);
         converted = text != null && !text.equals(value);
         if (text != null && converted) {
@@ -91,6 +100,16 @@ final class ScalarNormalizer {
             content.put(text);
         }
         return text != null;
+    }
+
+    /** Returns whether a text is a valid value other than the content, which was just read. */
+    private boolean differs(String value, String other) {
+        if (type.kind().numeric() || other.equals(value)) {
+            return !other.equals(value.strip());
+        }
+        long own = lexemes.number();
+        byte[] text = other.getBytes(StandardCharsets.UTF_8);
+        return lexemes.read(text, 0, text.length) && lexemes.number() != own;
     }
 
     /**

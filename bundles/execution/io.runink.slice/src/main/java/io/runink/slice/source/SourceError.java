@@ -27,7 +27,9 @@ enum SourceError implements ErrorCode.Declared {
     /** A warning: a column has no name, or the name of another. */
     UNNAMED("RNK-SOURCE-010"),
     /** A warning: the files of a preview need different options. */
-    LAYOUTS_DIFFER("RNK-SOURCE-011");
+    LAYOUTS_DIFFER("RNK-SOURCE-011"),
+    /** A warning: a nested value has another meaning in the source's formats. */
+    AMBIGUOUS("RNK-SOURCE-012");
 
     private final Declaration declaration;
 

@@ -147,6 +147,16 @@ public final class SourceNames implements SourceColumns {
         differ(paths, List.of());
     }
 
+    /** Warns that a nested column has a value that the source's formats would read differently. */
+    void ambiguous(String column) {
+        warnings.warn(
+                SourceError.AMBIGUOUS,
+                "has a value in '"
+                        + column
+                        + "' that is read as it stands, although 'decimal', 'dates' or 'missing' would change it outside a nested column",
+                "declare that member as a String and convert it in a step, or replace 'missing' with @Missing on the columns and members");
+    }
+
     @Override
     public int find(String name) {
         Integer column = found.get(name);

@@ -88,7 +88,11 @@ public final class SourceRows implements SourceBatch {
         this.columns = contract.fields();
         this.normalizer = normalizer;
         this.formed = !normalizer.none();
-        ValueNormalizer.Members formats = new ValueNormalizer.Members(normalizer, this::refuse);
+        ValueNormalizer.Members formats =
+                new ValueNormalizer.Members(
+                        normalizer,
+                        this::refuse,
+                        it -> names.ambiguous(contract.fields().get(it).name()));
         this.nested = new NestedColumnNormalizer(columns, formats, allocator);
         this.nestedFormed = columns.stream().anyMatch(it -> formats.affectParts(it.type()));
         this.rejector = rejector;

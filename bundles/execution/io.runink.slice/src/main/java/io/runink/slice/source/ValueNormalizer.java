@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -274,17 +275,23 @@ public final class ValueNormalizer {
         private final ValueNormalizer normalizer;
         private final Refusals refusals;
 
+        /** Receives the columns that have a value with two meanings. */
+        private final IntConsumer ambiguities;
+
         /** The expected form of the first refused value in the current column. */
         private @Nullable String expected;
+
+        private boolean ambiguous;
 
         /** The receiver of rows that violate a column's type rule. */
         interface Refusals {
             void refuse(int row, int column, String expected);
         }
 
-        Members(ValueNormalizer normalizer, Refusals refusals) {
+        Members(ValueNormalizer normalizer, Refusals refusals, IntConsumer ambiguities) {
             this.normalizer = normalizer;
             this.refusals = refusals;
+            this.ambiguities = ambiguities;
         }
 
         /** Returns whether the formats affect a member or element of a type, at any depth. */
@@ -320,7 +327,30 @@ public final class ValueNormalizer {
         }
 
         @Override
+        public @Nullable String atTopLevel(DataType.Kind kind, String value) {
+            // A zone changes no valid value, and finding that out would cost an exception.
+            boolean formatted = kind.numeric() || !normalizer.dates.isEmpty();
+            if (!formatted && !normalizer.missing.contains(value)) {
+                return value;
+            }
+            return switch (normalizer.read(kind, value, false)) {
+                case Read.Absent _ -> null;
+                case Read.Text it -> it.text();
+                case Read.Same _, Read.Refused _ -> value;
+            };
+        }
+
+        @Override
+        public void ambiguous() {
+            ambiguous = true;
+        }
+
+        @Override
         public void ended(int row, int column) {
+            if (ambiguous) {
+                ambiguities.accept(column);
+                ambiguous = false;
+            }
             if (expected != null) {
                 refusals.refuse(row, column, "in every nested value, " + expected);
                 expected = null;

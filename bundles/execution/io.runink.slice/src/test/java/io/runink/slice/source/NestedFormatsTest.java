@@ -25,8 +25,10 @@ final class NestedFormatsTest {
                     "dates", List.of("yyyy-dd-MM", "dd/MM/yyyy", "mm:ss:HH", "yyyy-dd-MM HH:mmX"),
                     "zone", List.of("Europe/Zurich"));
 
+    private boolean ambiguous;
+
     /** Returns the normalized list, and what the formats expected instead of its elements. */
-    private static String read(String type, String elements, Map<String, List<String>> options) {
+    private String read(String type, String elements, Map<String, List<String>> options) {
         List<Field> fields =
                 List.of(
                         new Field(
@@ -34,7 +36,9 @@ final class NestedFormatsTest {
         List<String> refusals = new ArrayList<>();
         ValueNormalizer.Members formats =
                 new ValueNormalizer.Members(
-                        new ValueNormalizer(fields, options), (_, _, it) -> refusals.add(it));
+                        new ValueNormalizer(fields, options),
+                        (_, _, it) -> refusals.add(it),
+                        _ -> ambiguous = true);
         try (BufferAllocator allocator = new RootAllocator()) {
             VarCharVector column = new VarCharVector("l", allocator);
             column.setSafe(0, ("[" + elements + "]").getBytes(UTF_8));
@@ -83,5 +87,29 @@ final class NestedFormatsTest {
                     """)
     void formatsApplyToAllOtherValues(String type, String elements, String expected) {
         assertThat(read(type, elements, FORMATS)).endsWith(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    decimal(9,3) | "1.500" | true
+                    int32 | "1.000" | true
+                    int32 | -1 | true
+                    date | "2026-01-02" | true
+                    date | "1900-01-01" | true
+                    time | "01:02:03" | true
+                    decimal(9,3) | 1.500,"1.50","0.500","1.500,25"," 7 ","1e3" | false
+                    date | "2026-01-31","2026-02-02","31/01/2026" | false
+                    time | "01:01:01" | false
+                    timestamp | "2026-02-02 09:30Z","2026-01-02T09:30:00+05:00" | false
+                    string | "1.500","N/A" | false
+                    """)
+    void aValueWithTwoMeaningsIsReported(String type, String elements, boolean reported) {
+        var _ = read(type, elements, FORMATS);
+
+        assertThat(ambiguous).isEqualTo(reported);
     }
 }
