@@ -153,6 +153,17 @@ final class DeltaSourceIT {
     }
 
     @Test
+    void aPathThatIsNoUriIsExplainedWithoutItsPartition() throws IOException {
+        String table = Lake.table("""
+                        write(pairs(4711).rename_columns(["id", "a b"]), partition_by=["a b"])
+                        """);
+        assertThatThrownBy(() -> Lake.rows(table, Lake.PAIR))
+                .hasMessageContainingAll("RNK-DELTA-011", "not a valid URI")
+                .hasMessageNotContaining("n4711")
+                .hasNoCause();
+    }
+
+    @Test
     void anAmbiguousPartitionTimeGetsNoOffset() throws IOException {
         String table =
                 Lake.table(

@@ -29,6 +29,7 @@ import io.runink.api.error.RuninkException;
 import io.runink.spi.objectstore.ConditionalStorage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.Collection;
 import java.util.List;
@@ -242,6 +243,7 @@ public final class DeltaTable implements Closeable {
                             throw unsupported(new TreeSet<>(it.getUnsupportedFeatures()));
                     // The parser's message quotes the log, which contains values of rows.
                     case JsonProcessingException _ -> throw damaged("invalid JSON");
+                    case URISyntaxException _ -> throw unescaped();
                     case IOException failure -> throw failure;
                     default -> {}
                 }
@@ -262,6 +264,15 @@ public final class DeltaTable implements Closeable {
                         .findFirst()
                         .orElse("");
         return line.substring(0, Math.min(line.length(), MESSAGE_MAX));
+    }
+
+    /** The protocol requires URIs, but delta-rs does not escape the names of partition columns. */
+    private RuninkException unescaped() {
+        return DeltaError.DAMAGED.exception(
+                "the log of " + place + " has a path that is not a valid URI, as when delta-rs"
+                        + " partitions by a column with a space in its name",
+                "rewrite the table with a partition column whose name has only letters, digits"
+                        + " and underscores");
     }
 
     private RuninkException damaged(String reason) {
