@@ -156,7 +156,7 @@ final class ScriptTask implements Task {
             }
             // If no statement has completed, the entry may be locked by another attempt.
             return counts.isEmpty() ? 0 : log.last(connection).token();
-        } catch (SQLException e) {
+        } catch (SQLException | RuninkException e) {
             return 0;
         }
     }
