@@ -54,19 +54,26 @@ public final class DatasetOverlap {
 
     /**
      * Like {@link #exists}, but any name in a store of files may also be a directory, as Spark's
-     * {@code people.parquet} is. This is for labels, which must not miss a file.
+     * {@code people.parquet} is. This is for labels, holds and masks, which must not miss a file.
      */
     public static boolean possible(String one, String other, Schemes schemes) {
         return exists(one, other, schemes)
-                || (mayBeDirectory(one, schemes) && exists(one + "/", other, schemes))
-                || (mayBeDirectory(other, schemes) && exists(one, other + "/", schemes));
+                || (mayBeDirectory(one, other, schemes) && exists(one + "/*", other, schemes))
+                || (mayBeDirectory(other, one, schemes) && exists(one, other + "/*", schemes));
     }
 
-    private static boolean mayBeDirectory(String uri, Schemes schemes) {
+    private static boolean mayBeDirectory(String uri, String other, Schemes schemes) {
         DatasetTraits traits = schemes.of(uri);
-        return (traits.is(DatasetKind.FILES) || traits.is(DatasetKind.UNKNOWN))
-                && RemoteUri.parse(uri).filter(it -> Glob.firstWildcard(it.name()) < 0).isPresent()
-                && !DatasetUri.folder(uri);
+        if (!(traits.is(DatasetKind.FILES) || traits.is(DatasetKind.UNKNOWN))
+                || uri.endsWith("/")
+                || uri.endsWith("*")
+                || local(uri).filter(it -> !DatasetFiles.pattern(it)).isPresent()) {
+            return false;
+        }
+        // A star is usually a pattern of files. It may stand for a parameter, however, so it counts
+        // as a directory that the other URI names.
+        return uri.indexOf('*', uri.lastIndexOf('/')) < 0
+                || other.lastIndexOf('*', other.lastIndexOf('/')) < 0;
     }
 
     /** Returns whether two URIs may be one table or object, or have a file in common now. */
@@ -75,7 +82,7 @@ public final class DatasetOverlap {
         return one.equals(other)
                 || (files
                         ? !Collections.disjoint(files(one), files(other))
-                        : exists(one, other, schemes));
+                        : possible(one, other, schemes));
     }
 
     /**
@@ -85,7 +92,7 @@ public final class DatasetOverlap {
     public static Predicate<String> byName(String uri, Schemes schemes) {
         Path path = local(uri).orElse(null);
         if (path == null) {
-            return it -> exists(uri, it, schemes);
+            return it -> possible(uri, it, schemes);
         }
         Set<Path> names = new HashSet<>(files(path));
         DatasetFiles.of(path).forEach(names::remove);
@@ -269,10 +276,21 @@ public final class DatasetOverlap {
         return first.isPresent() && first.equals(RemoteUri.parse(other).map(RemoteUri::endpoint));
     }
 
-    private static Path onServer(String endpoint, String name) {
-        // A pattern's final slash has no meaning, and sources ignore './'.
-        boolean directory = name.isEmpty() || (name.endsWith("/") && Glob.firstWildcard(name) < 0);
-        return Path.of("/", endpoint, FileSelection.normalized(name), directory ? "*" : "");
+    /** Returns the paths that a name can mean. Sources ignore {@code ./}. */
+    private static List<Path> onServer(String endpoint, String name) {
+        Path path = Path.of("/", endpoint, FileSelection.normalized(name));
+        if (!name.isEmpty() && !name.endsWith("/")) {
+            return List.of(path);
+        }
+        // A wildcard may stand for the placeholder of a directory, or match files despite the
+        // slash.
+        return Glob.firstWildcard(name) < 0
+                ? List.of(path.resolve("*"))
+                : List.of(path.resolve("*"), path);
+    }
+
+    private static boolean intersect(List<Path> some, List<Path> others) {
+        return some.stream().anyMatch(one -> others.stream().anyMatch(it -> intersect(one, it)));
     }
 
     private static boolean intersect(Path one, Path other) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SchemesTest {
 
@@ -155,6 +156,12 @@ final class SchemesTest {
         "b/people.parquet, b/people.parquet/part-0.parquet, true, true",
         "b/people.parquet, b/people.parquet/, true, true",
         "b/v1.0, b/v1.0/a.csv, true, true",
+        "b/??/crm.people/, b/**/*.parquet, true, true",
+        "b/??/crm.people/, b/01/crm.people/, true, true",
+        "b/*/, b/eu/a.csv, true, true",
+        "b/*.parquet, b/people.parquet/*.parquet, false, true",
+        "b/*.csv, b/*/*.csv, false, false",
+        "b/*, b/eu/a.csv, false, false",
         "b/people.parquet, b/*/part-*.parquet, false, true",
         "b/people.parquet, b/other.parquet/a.parquet, false, false",
         "b/people.parquet, b/people.parquet/old/a.parquet, false, false"
@@ -167,6 +174,39 @@ final class SchemesTest {
         assertThat(DatasetOverlap.exists(first, second, Schemes.RELEASED)).isEqualTo(likely);
         assertThat(DatasetOverlap.possible(first, second, Schemes.RELEASED)).isEqualTo(possible);
         assertThat(DatasetOverlap.possible(second, first, Schemes.RELEASED)).isEqualTo(possible);
+    }
+
+    /** Labels and holds store a placeholder as a wildcard, which must not make them miss more. */
+    @ParameterizedTest
+    @ValueSource(strings = {"s3", "sftp", "acme"})
+    void aPlaceholderHidesNoOverlap(String scheme) {
+        String root = scheme + SERVER + "b/";
+        List<String> readers =
+                List.of("**/*.parquet", "*/*/*.parquet", "01/*/part-*", "01/*.parquet", "01/");
+        for (String end :
+                List.of("/", "/people", "/crm.people/", "/people.parquet", "/*.parquet")) {
+            String held = root + "01" + end;
+            Stream<String> below =
+                    Stream.of(held, held.replace("*", "a").replaceFirst("/?$", "/part-0.parquet"));
+            for (String reader :
+                    Stream.concat(readers.stream().map(root::concat), below).toList()) {
+                if (DatasetOverlap.possible(held, reader, Schemes.RELEASED)) {
+                    assertThat(List.of(root + "??" + end, root + "*" + end))
+                            .as(reader)
+                            .allMatch(it -> DatasetOverlap.possible(reader, it, Schemes.RELEASED))
+                            .allMatch(it -> DatasetOverlap.shareRows(it, reader, Schemes.RELEASED))
+                            .allMatch(DatasetOverlap.byName(reader, Schemes.RELEASED));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aLocalPatternMayMatchADirectoryWithAnExtension() {
+        String days = "parquet:///absent/??/people.parquet";
+        String parts = "parquet:///absent/*/people.parquet/*.parquet";
+
+        assertThat(DatasetOverlap.possible(days, parts, Schemes.RELEASED)).isTrue();
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.runink.api.flow.ColumnMarks;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.EnvironmentFile;
 import io.runink.api.herd.EnvironmentReader;
+import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.FileFormats;
 import io.runink.api.run.Bindings;
 import io.runink.servicekit.context.ServiceContext;
@@ -141,14 +142,17 @@ final class SensitiveColumns {
         return all.stream().filter(it -> !it.isEmpty()).distinct().toList();
     }
 
-    private static List<Path> scenarios(Path folder, ResolvedDataset address) {
+    private List<Path> scenarios(Path folder, ResolvedDataset address) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         Predicate<String> named =
                 switch (address) {
                     case ResolvedDataset.InFile it -> it::mayBeReferencedBy;
-                    case ResolvedDataset.InSystem it -> text -> text.contains(it.scheme() + "://");
+                    case ResolvedDataset.InSystem it -> {
+                        List<String> starts = beginnings(it.uri());
+                        yield text -> starts.stream().anyMatch(text::contains);
+                    }
                     case ProgramOutput it -> text -> text.contains(it.scheme() + "://");
                 };
         try (Stream<Path> files = Files.walk(folder, DEPTH_MAX)) {
@@ -159,6 +163,19 @@ final class SensitiveColumns {
         } catch (IOException e) {
             throw AtomicFile.unreadable(folder.toString(), e);
         }
+    }
+
+    /** Returns how the URIs of a server can begin, also for another connector. */
+    private List<String> beginnings(RemoteUri uri) {
+        List<String> all = new ArrayList<>(List.of(uri.scheme() + "://", "://" + uri.host()));
+        for (Map<String, Connection> connections : environments()) {
+            connections.forEach((name, it) -> {
+                if (it.address().contains("://" + uri.host())) {
+                    all.add("://{" + name + "}");
+                }
+            });
+        }
+        return all;
     }
 
     /** Returns the sensitive columns of a contract, as the source option {@code hide}. */
@@ -217,17 +234,21 @@ final class SensitiveColumns {
             case ProgramOutput it -> DatasetUri.parse(uri).filter(it::overlaps).isPresent();
             case ResolvedDataset.InSystem it ->
                     // A DAG has absolute URIs.
-                    RemoteUri.parse(uri)
-                            .filter(other -> other.scheme().equals(it.scheme()))
-                            .map(other -> new ResolvedDataset.InSystem(other, uri))
-                            .filter(other ->
-                                    it.overlaps(other)
-                                            // A URI with placeholders can match any table.
-                                            || (!PartitionKey.every(uri).equals(written)
-                                                    && other.uri()
-                                                            .endpoint()
-                                                            .equals(it.uri().endpoint())))
-                            .isPresent();
+                    DatasetOverlap.possible(
+                                    it.toString(),
+                                    PartitionKey.every(uri),
+                                    context.plugins().schemes().or(dag.schemes()))
+                            || RemoteUri.parse(uri)
+                                    .filter(other -> other.scheme().equals(it.scheme()))
+                                    .map(other -> new ResolvedDataset.InSystem(other, uri))
+                                    .filter(other ->
+                                            it.overlaps(other)
+                                                    // A URI with placeholders can match any table.
+                                                    || (!PartitionKey.every(uri).equals(written)
+                                                            && other.uri()
+                                                                    .endpoint()
+                                                                    .equals(it.uri().endpoint())))
+                                    .isPresent();
         };
     }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.dag.Authority;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.Outcome;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.Environment;
@@ -25,6 +27,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SensitiveColumnsTest {
 
@@ -41,7 +45,36 @@ final class SensitiveColumnsTest {
     void columnsAreHiddenInAnEnvironmentThatOnlyItsServerStores(@TempDir Path root)
             throws IOException {
         ServiceBench bench = new ServiceBench(root);
-        String uri = "csv://{inbox}/a.csv";
+        ResolvedDataset file = ResolvedDataset.of("data/prod/a.csv", Map.of(), bench.context());
+
+        assertThat(hides(bench, "csv://{inbox}/a.csv", file)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://h:1/b/in/*.csv, s3://h:1/b/in/a.csv, true",
+        "s3://h:1/b/in/, s3://h:1/b/in/a.csv, true",
+        "sftp://h:1/in/**/*.csv, sftp://h:1/in/day=1/a.csv, true",
+        "s3://h:1/b/in/a.csv, s3://h:1/b/in/*.csv, true",
+        "s3://h:1/b/people.parquet, s3://h:1/b/*/part-*, true",
+        "postgres://h:1/db/people, postgres://h:1/db/People, true",
+        "mysql://h:1/db/people, mariadb://h:1/db/people, true",
+        "mysql://{shop}/people, mariadb://h:1/db/people, true",
+        "acme://h:1/db/`People`, acme://h:1/db/hr.people, true",
+        "s3://h:1/b/in/*.csv, s3://h:1/b/out/a.json, false",
+        "postgres://h:1/db/people, postgres://h:1/db/products, false"
+    })
+    void columnsAreHiddenUnderEveryNameOfARemoteDataset(
+            String source, String viewed, boolean hidden, @TempDir Path root) throws IOException {
+        ResolvedDataset address =
+                new ResolvedDataset.InSystem(RemoteUri.parse(viewed).orElseThrow(), viewed);
+
+        assertThat(hides(new ServiceBench(root), source, address)).isEqualTo(hidden);
+    }
+
+    /** Returns whether a source with a personal column hides that column of a dataset. */
+    private boolean hides(ServiceBench bench, String uri, ResolvedDataset viewed)
+            throws IOException {
         Files.writeString(
                 Files.createDirectories(bench.directory.resolve("environments"))
                         .resolve("prod.toml"),
@@ -63,7 +96,11 @@ final class SensitiveColumnsTest {
                         List.of(new Node.Source("in", uri, "C", true)),
                         List.of(),
                         List.of(),
-                        new TreeMap<>());
+                        new TreeMap<String, Authority>(uri.startsWith("csv:")
+                                        ? Map.of()
+                                        : Map.of(
+                                                "in",
+                                                new Authority(List.of(), List.of("{shop}")))));
         DagCompiler.Compiled compiled =
                 new DagCompiler.Compiled(
                         dag,
@@ -72,7 +109,11 @@ final class SensitiveColumnsTest {
                         Samples.DIGEST,
                         List.of());
         Map<String, Connection> connections =
-                Map.of("inbox", new Connection("data/prod", new TreeMap<>()));
+                Map.of(
+                        "inbox",
+                        new Connection("data/prod", new TreeMap<>()),
+                        "shop",
+                        new Connection("mysql://h:1/db", new TreeMap<>()));
         EnvironmentFile prod =
                 new EnvironmentFile(
                         "prod.toml",
@@ -98,14 +139,9 @@ final class SensitiveColumnsTest {
                         answering(
                                 EnvironmentReader.class,
                                 Map.of("environment", Outcome.done(prod))));
-        ResolvedDataset file = ResolvedDataset.of("data/prod/a.csv", Map.of(), bench.context());
-
-        assertThat(
-                        new SensitiveColumns(
-                                        bench.context(),
-                                        bench.services.provider().lazy(EnvironmentReader.class))
-                                .of(file)
-                                .matches("email"))
-                .isTrue();
+        return new SensitiveColumns(
+                        bench.context(), bench.services.provider().lazy(EnvironmentReader.class))
+                .of(viewed)
+                .matches("email");
     }
 }

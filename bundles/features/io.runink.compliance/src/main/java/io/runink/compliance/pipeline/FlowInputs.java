@@ -86,7 +86,7 @@ final class FlowInputs {
                                 uri,
                                 _ ->
                                         matching(it ->
-                                                DatasetOverlap.exists(
+                                                DatasetOverlap.possible(
                                                         uri, it, by.schemes(context)))));
             }
         }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -160,12 +161,19 @@ public sealed interface ResolvedDataset
          * that ends in one of their directories, or any pattern.
          */
         public boolean mayBeReferencedBy(String scenario) {
-            Path path = uri.path();
+            List<Path> paths =
+                    Stream.concat(Stream.of(uri.path()), DatasetFiles.of(uri.path()).stream())
+                            .toList();
             String folders =
-                    StreamSupport.stream(path.spliterator(), false)
+                    paths.stream()
+                            .map(Path::getParent)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .flatMap(it -> StreamSupport.stream(it.spliterator(), false))
                             .map(it -> Pattern.quote(it.toString()))
+                            .distinct()
                             .collect(Collectors.joining("|"));
-            return Stream.concat(Stream.of(path), DatasetFiles.of(path).stream())
+            return paths.stream()
                             .map(it -> String.valueOf(it.getFileName()))
                             .anyMatch(scenario::contains)
                     || Pattern.compile("/(?:" + folders + ")/?(?:[\\s\",)]|$)")

@@ -54,7 +54,8 @@ final class ResolvedDatasetTest {
         Path trades = Files.createDirectories(workspace.resolve("out/trades"));
         Path file = Files.writeString(trades.resolve("20260101-000000-00000.csv"), "id");
         String scenario = "@sink(\"csv://out/trades/\", mode=\"append\")";
-        for (Path path : List.of(file, trades, trades.resolve("*.csv"))) {
+        for (Path path :
+                List.of(file, trades, trades.resolve("*.csv"), workspace.resolve("out/t*/*.csv"))) {
             ResolvedDataset.InFile address =
                     new ResolvedDataset.InFile(new DatasetUri("csv", path));
             assertThat(address.mayBeReferencedBy(scenario)).isTrue();
