@@ -24,6 +24,7 @@ final class JsonNormalizer {
 
     private static final byte[] COMMA = {','};
     private static final byte[] NOTHING = {};
+    private static final ColumnNames NO_MEMBERS = new ColumnNames(List.of());
 
     private final Part root;
     private final Lexemes lexemes;
@@ -43,14 +44,16 @@ final class JsonNormalizer {
      *
      * @param opening the first character of a value, or 0 for values that are skipped
      * @param names the member names in UTF-8
-     * @param alike the member names, folded for lenient matching
+     * @param expected the names that the input most likely has
+     * @param alike the matcher for all other spellings
      * @param parts the member types, or the element type of a list or map
      * @param scalar the converter for values that are not scanned further
      */
     private record Part(
             char opening,
             List<byte[]> names,
-            List<String> alike,
+            List<byte[]> expected,
+            ColumnNames alike,
             List<Part> parts,
             ScalarNormalizer scalar) {
 
@@ -59,32 +62,41 @@ final class JsonNormalizer {
             ScalarNormalizer scalar = new ScalarNormalizer(type, missing, formats);
             DataType element = type.element();
             return switch (type.kind()) {
-                case STRUCT ->
-                        new Part(
-                                '{',
-                                type.fields().stream().map(it -> utf8(it.name())).toList(),
-                                type.fields().stream()
-                                        .map(it -> ColumnNames.fold(ColumnNames.sourceName(it)))
-                                        .toList(),
-                                type.fields().stream()
-                                        .map(it -> of(it.type(), MissingValues.bytes(it), formats))
-                                        .toList(),
-                                scalar);
+                case STRUCT -> {
+                    List<byte[]> names = type.fields().stream().map(it -> utf8(it.name())).toList();
+                    ColumnNames alike = new ColumnNames(type.fields());
+                    // Only a source has formats. After it, all members have the contract's names.
+                    boolean source = formats != null && exchangesNames(type);
+                    yield new Part(
+                            '{',
+                            names,
+                            source ? alike.all().stream().map(Part::utf8).toList() : names,
+                            alike,
+                            type.fields().stream()
+                                    .map(it -> of(it.type(), MissingValues.bytes(it), formats))
+                                    .toList(),
+                            scalar);
+                }
                 case LIST, MAP ->
                         new Part(
                                 type.kind() == DataType.Kind.LIST ? '[' : '{',
                                 List.of(),
                                 List.of(),
+                                NO_MEMBERS,
                                 element == null
                                         ? List.of()
                                         : List.of(of(element, missing, formats)),
                                 scalar);
-                default -> new Part('\0', List.of(), List.of(), List.of(), scalar);
+                default -> new Part('\0', List.of(), List.of(), NO_MEMBERS, List.of(), scalar);
             };
         }
 
         private static byte[] utf8(String name) {
             return name.getBytes(StandardCharsets.UTF_8);
+        }
+
+        boolean renames(int member) {
+            return !names.isEmpty() && !Arrays.equals(names.get(member), expected.get(member));
         }
 
         /** Returns a member's index, or -1; tries the likeliest first. Always 0 for a map. */
@@ -94,13 +106,25 @@ final class JsonNormalizer {
             }
             for (int i = 0; i < names.size(); i++) {
                 int member = (likeliest + i) % names.size();
-                byte[] one = names.get(member);
+                byte[] one = expected.get(member);
                 if (one.length == to - from && Arrays.equals(one, 0, one.length, text, from, to)) {
                     return member;
                 }
             }
             return -1;
         }
+    }
+
+    /** Returns whether a member, at any depth, has another member's name in sources. */
+    static boolean exchangesNames(DataType type) {
+        DataType element = type.element();
+        List<String> names = type.fields().stream().map(Field::name).toList();
+        return (element != null && exchangesNames(element))
+                || type.fields().stream()
+                        .anyMatch(it ->
+                                exchangesNames(it.type())
+                                        || (!it.name().equals(ColumnNames.sourceName(it))
+                                                && names.contains(ColumnNames.sourceName(it))));
     }
 
     JsonNormalizer(Field field) {
@@ -198,7 +222,7 @@ final class JsonNormalizer {
                     replace(end, start, any ? COMMA : NOTHING);
                     left = false;
                 }
-                if (spelled) {
+                if (spelled || part.renames(found)) {
                     replace(start + 1, close - 1, part.names().get(found));
                 }
                 value(part.parts().get(found));
@@ -251,7 +275,7 @@ final class JsonNormalizer {
             return escaped;
         }
         String spelled = new String(name.bytes(), 0, name.length(), StandardCharsets.UTF_8);
-        int member = part.alike().indexOf(ColumnNames.fold(spelled));
+        int member = part.alike().find(spelled);
         return member >= 0 && exact.get(member) ? -1 : member;
     }
 

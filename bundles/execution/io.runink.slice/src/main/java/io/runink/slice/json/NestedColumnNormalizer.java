@@ -1,5 +1,6 @@
 package io.runink.slice.json;
 
+import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.slice.batch.GrowingBytes;
 import io.runink.spi.contract.TextColumn;
@@ -35,6 +36,11 @@ public final class NestedColumnNormalizer {
                 byColumn.put(i, new JsonNormalizer(fields.get(i), formats));
             }
         }
+    }
+
+    /** Returns whether the members of a type can only be told apart by their names in sources. */
+    public static boolean needsSourceNames(DataType type) {
+        return JsonNormalizer.exchangesNames(type);
     }
 
     /** Takes ownership of a text batch and returns it normalized. */

@@ -94,7 +94,12 @@ public final class SourceRows implements SourceBatch {
                         this::refuse,
                         it -> names.ambiguous(contract.fields().get(it).name()));
         this.nested = new NestedColumnNormalizer(columns, formats, allocator);
-        this.nestedFormed = columns.stream().anyMatch(it -> formats.affectParts(it.type()));
+        this.nestedFormed =
+                columns.stream()
+                        .map(Field::type)
+                        .anyMatch(it ->
+                                formats.affectParts(it)
+                                        || NestedColumnNormalizer.needsSourceNames(it));
         this.rejector = rejector;
         this.names = names;
         this.source = source;

@@ -27,12 +27,16 @@ final class NestedFormatsTest {
 
     private boolean ambiguous;
 
-    /** Returns the normalized list, and what the formats expected instead of its elements. */
+    /**
+     * Returns the list after a source and its validation, and what the formats expected instead of
+     * its elements.
+     */
     private String read(String type, String elements, Map<String, List<String>> options) {
-        List<Field> fields =
-                List.of(
-                        new Field(
-                                "l", "l", DataType.list(DataType.parse(type)), false, null, null));
+        return read(DataType.parse(type), elements, options);
+    }
+
+    private String read(DataType type, String elements, Map<String, List<String>> options) {
+        List<Field> fields = List.of(new Field("l", "l", DataType.list(type), false, null, null));
         List<String> refusals = new ArrayList<>();
         ValueNormalizer.Members formats =
                 new ValueNormalizer.Members(
@@ -44,8 +48,10 @@ final class NestedFormatsTest {
             column.setSafe(0, ("[" + elements + "]").getBytes(UTF_8));
             column.setValueCount(1);
             try (VectorSchemaRoot batch =
-                    new NestedColumnNormalizer(fields, formats, allocator)
-                            .normalize(VectorSchemaRoot.of(column))) {
+                    new NestedColumnNormalizer(fields, allocator)
+                            .normalize(
+                                    new NestedColumnNormalizer(fields, formats, allocator)
+                                            .normalize(VectorSchemaRoot.of(column)))) {
                 return batch.getVector(0).getObject(0) + String.join("", refusals);
             }
         }
@@ -111,5 +117,50 @@ final class NestedFormatsTest {
         var _ = read(type, elements, FORMATS);
 
         assertThat(ambiguous).isEqualTo(reported);
+    }
+
+    /** Members are NAME or NAME=SOURCE, and each value is the position of its right member. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    x x2=X                             | x:0 X:1                      | x:0 x2:1
+                    x x2=X                             | X:1                          | x2:1
+                    x x2=X                             | x2:1 x:0                     | x2:1 x:0
+                    user_id a=userId b=userID          | userID:2 userId:1 user_id:0  | b:2 a:1 user_id:0
+                    user_id a=userId                   | USERID:9                     | ''
+                    total=ttl                          | TTL:0                        | total:0
+                    total=ttl                          | ttl:9 total:0                | total:0
+                    old=id id=new_id                   | id:0 new_id:1                | old:0 id:1
+                    old=id id=new_id                   | new_id:1                     | id:1
+                    a=b b=a                            | a:1 b:0                      | b:1 a:0
+                    """)
+    void membersAreMatchedLikeColumns(String members, String given, String expected) {
+        List<Field> fields = new ArrayList<>();
+        for (String member : members.split(" ", -1)) {
+            String[] names = member.split("=", -1);
+            fields.add(
+                    new Field(
+                            names[0],
+                            names[0],
+                            DataType.parse("int32"),
+                            false,
+                            null,
+                            null,
+                            List.of(),
+                            List.of(),
+                            null,
+                            names.length > 1 ? names[1] : null,
+                            null,
+                            null));
+        }
+
+        assertThat(read(DataType.struct(fields), object(given), Map.of()))
+                .isEqualTo("[" + object(expected) + "]");
+    }
+
+    private static String object(String members) {
+        return "{" + members.replaceAll("(\\w+):", "\"$1\":").replace(' ', ',') + "}";
     }
 }
