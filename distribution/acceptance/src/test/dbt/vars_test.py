@@ -84,7 +84,7 @@ class VarsTest(unittest.TestCase):
 
     def test_invalid_yaml_remains_text(self):
         for text in ("[eu, us", "{a: 1", "[a-z]+", "{1,2}", "{eu:0.19}", "!!int a", "[&a [*a]]"):
-            self.check(text, text, "not valid YAML")
+            self.check(text, text, "one valid YAML value")
             self.check(quoted(text), text)
 
     def test_a_parameter_keeps_its_type(self):

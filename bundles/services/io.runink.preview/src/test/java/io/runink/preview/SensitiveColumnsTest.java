@@ -96,11 +96,11 @@ final class SensitiveColumnsTest {
                         List.of(new Node.Source("in", uri, "C", true)),
                         List.of(),
                         List.of(),
-                        new TreeMap<String, Authority>(uri.startsWith("csv:")
-                                        ? Map.of()
-                                        : Map.of(
-                                                "in",
-                                                new Authority(List.of(), List.of("{shop}")))));
+                        new TreeMap<>());
+ if (uri.contains("{shop}")) {
+ Authority unbound = new Authority(List.of(), List.of("{shop}"));
+ dag = dag.with(dag.labels(), dag.nodes(), new TreeMap<>(Map.of("in", unbound)));
+}
         DagCompiler.Compiled compiled =
                 new DagCompiler.Compiled(
                         dag,

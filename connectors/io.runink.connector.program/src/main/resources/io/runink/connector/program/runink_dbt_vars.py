@@ -136,8 +136,8 @@ class Variable:
         if read is None:
             if YAML.match(self.source):
                 warn(
-                    f"{subject} is passed as text, because it is not valid YAML",
-                    f"correct its YAML, and give each key a value; {KEEP}",
+                    f"{subject} is passed as text, because it is not just one valid YAML value",
+                    f"correct its YAML, remove comments, and give each key a value; {KEEP}",
                 )
             return self.text
         node, value = read
