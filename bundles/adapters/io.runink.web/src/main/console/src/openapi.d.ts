@@ -3469,6 +3469,7 @@ export interface components {
             scenario: string;
             slices: components["schemas"]["SlicePlan"][];
             source: components["schemas"]["ScenarioSource"] | null;
+            tableSources: string[];
             wire: components["schemas"]["WireName"];
         };
         DagNode: {
@@ -3502,12 +3503,14 @@ export interface components {
         /** @enum {string} */
         DataVerdict: "same" | "different" | "uncertain" | "failed" | "skipped";
         Dataset: {
+            address: string | null;
             aliases: string[];
             columns: components["schemas"]["DatasetColumn"][];
             contract: string | null;
             herd: string;
             includes: string[];
             readers: components["schemas"]["DatasetUse"][];
+            table: string | null;
             type: string;
             uri: string;
             writers: components["schemas"]["DatasetUse"][];
@@ -4864,6 +4867,7 @@ export interface components {
         RowExplanation: {
             file: string;
             from: components["schemas"]["SourceRow"];
+            fromTable: boolean;
             /** Format: int64 */
             line: number;
             output?: string;

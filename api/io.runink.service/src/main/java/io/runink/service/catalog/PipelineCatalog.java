@@ -105,6 +105,10 @@ public interface PipelineCatalog {
      * @param includes the URIs of other written datasets that its readers also read, such as the
      *     files that match its pattern
      * @param aliases other spellings of its URI, such as with or without a default schema
+     * @param address its absolute URI as a scenario writes it; null if it is local, or if only its
+     *     name in lineage is known
+     * @param table a short name for a table, without the database if it has a schema; null for
+     *     other datasets, and for a table that is named by a path
      */
     record Dataset(
             String herd,
@@ -115,7 +119,26 @@ public interface PipelineCatalog {
             List<DatasetUse> readers,
             List<DatasetColumn> columns,
             List<String> includes,
-            List<String> aliases) {}
+            List<String> aliases,
+            @Nullable String address,
+            @Nullable String table) {
+
+        /** Creates a dataset without an address or a short name. */
+        public Dataset(
+                String herd,
+                String uri,
+                String type,
+                @Nullable String contract,
+                List<DatasetUse> writers,
+                List<DatasetUse> readers,
+                List<DatasetColumn> columns,
+                List<String> includes,
+                List<String> aliases) {
+            this(
+                    herd, uri, type, contract, writers, readers, columns, includes, aliases, null,
+                    null);
+        }
+    }
 
     /** A page of datasets. */
     record DatasetList(List<Dataset> datasets, int total, @Nullable String next) {}

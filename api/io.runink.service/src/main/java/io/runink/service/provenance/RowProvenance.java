@@ -46,6 +46,8 @@ public interface RowProvenance {
     /**
      * The origin of a written row, with {@code output} and {@code row}, or of a rejected row, with
      * {@code rejectedBy}, {@code record} and {@code rules}.
+     *
+     * @param fromTable whether the source is a table, so that the line is only a position in a read
      */
     record RowExplanation(
             String file,
@@ -54,12 +56,44 @@ public interface RowProvenance {
             String run,
             String scenario,
             SourceRow from,
+            boolean fromTable,
             @JsonUnwrapped RowRoute route,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String output,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long row,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String rejectedBy,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DataValue record,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ViolatedRule> rules) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ViolatedRule> rules) {
+
+        /** Explains a row whose source is not a table. */
+        public RowExplanation(
+                String file,
+                long line,
+                RowVerdict verdict,
+                String run,
+                String scenario,
+                SourceRow from,
+                RowRoute route,
+                @Nullable String output,
+                @Nullable Long row,
+                @Nullable String rejectedBy,
+                @Nullable DataValue record,
+                @Nullable List<ViolatedRule> rules) {
+            this(
+                    file,
+                    line,
+                    verdict,
+                    run,
+                    scenario,
+                    from,
+                    false,
+                    route,
+                    output,
+                    row,
+                    rejectedBy,
+                    record,
+                    rules);
+        }
+    }
 
     /**
      * The route of a row through a DAG.

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     add a discriminator, which the released format does not have
  * @param bindings what each sentence and step is bound to; empty for a DAG that is read from a jar
  * @param source null if the jar does not contain it
+ * @param tableSources the sources that read tables, where a key identifies a row, not a line
  * @param picture an SVG document, if it was requested
  * @param graph for text output, like {@code plan}
  */
@@ -50,9 +51,60 @@ public record DagDescription(
         List<PerRunRule> rulesOfOneRun,
         List<EdgeGuarantees> proofs,
         @Nullable ScenarioSource source,
+        List<String> tableSources,
         @JsonIgnore @Nullable String picture,
         @JsonIgnore Dag graph,
         @JsonIgnore Plan plan) {
+
+    /** Creates a description without table sources. */
+    public DagDescription(
+            String dag,
+            String scenario,
+            String herd,
+            SortedMap<String, String> labels,
+            List<String> placeholders,
+            List<Parameter> parameters,
+            RunPolicy policy,
+            @Nullable Proposal proposal,
+            String isolation,
+            String wire,
+            List<DataValue> nodes,
+            List<Edge> edges,
+            List<Contract> contracts,
+            List<Requirement> requirements,
+            List<SlicePlan> slices,
+            List<String> bindings,
+            List<PerRunRule> rulesOfOneRun,
+            List<EdgeGuarantees> proofs,
+            @Nullable ScenarioSource source,
+            @Nullable String picture,
+            Dag graph,
+            Plan plan) {
+        this(
+                dag,
+                scenario,
+                herd,
+                labels,
+                placeholders,
+                parameters,
+                policy,
+                proposal,
+                isolation,
+                wire,
+                nodes,
+                edges,
+                contracts,
+                requirements,
+                slices,
+                bindings,
+                rulesOfOneRun,
+                proofs,
+                source,
+                List.of(),
+                picture,
+                graph,
+                plan);
+    }
 
     /** The name and full text of the file that a DAG was compiled from. */
     public record ScenarioSource(String file, String text) {}

@@ -204,6 +204,7 @@ final class RowProvenanceTest {
                         "run",
                         "scenario",
                         "from",
+                        "fromTable",
                         "steps",
                         "combinedBy",
                         "otherSources",

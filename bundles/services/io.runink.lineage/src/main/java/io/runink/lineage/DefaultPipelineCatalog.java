@@ -1,5 +1,6 @@
 package io.runink.lineage;
 
+import io.runink.api.files.Glob;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.scheme.Schemes;
 import io.runink.lineage.catalog.PipelineDatasets;
@@ -16,8 +17,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -87,15 +90,18 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
                                 context.workspace(), new DatasetUris(context), schemes, name.name())
                         .dataset(name.name(), known);
         boolean exact = sought.filter(known::contains).isPresent();
-        List<Dataset> found = new ArrayList<>();
-        sought.ifPresent(it ->
-                all.forEach((dataset, other) -> {
-                    if (exact
-                            ? other.equals(it)
-                            : Trace.feeds(it, other, schemes) || Trace.feeds(other, it, schemes)) {
-                        found.add(dataset);
-                    }
-                }));
+        List<Dataset> found =
+                new ArrayList<>(exact ? List.of() : matching(all.keySet(), name.name()));
+        if (found.isEmpty() && sought.isPresent()) {
+            DatasetName it = sought.get();
+            all.forEach((dataset, other) -> {
+                if (exact
+                        ? other.equals(it)
+                        : Trace.feeds(it, other, schemes) || Trace.feeds(other, it, schemes)) {
+                    found.add(dataset);
+                }
+            });
+        }
         if (found.isEmpty()) {
             throw TraceError.UNKNOWN.exception(
                     "dataset '" + name.name() + "' was not found",
@@ -106,6 +112,22 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
                 found.stream().map(it -> it.uri() + " in herd " + it.herd()).toList(),
                 "datasets");
         return found.getFirst();
+    }
+
+    /**
+     * Returns the datasets whose URI or address is a pattern for a URI. A partition belongs to the
+     * dataset that is written, rather than to the patterns with which others read it.
+     */
+    private static List<Dataset> matching(Set<Dataset> all, String uri) {
+        List<Dataset> found =
+                all.stream()
+                        .filter(it ->
+                                Stream.of(it.uri(), it.address())
+                                        .filter(Objects::nonNull)
+                                        .anyMatch(pattern -> new Glob(pattern).matches(uri)))
+                        .toList();
+        List<Dataset> written = found.stream().filter(it -> !it.writers().isEmpty()).toList();
+        return written.isEmpty() ? found : written;
     }
 
     private static void requireOne(CatalogName name, List<String> matches, String kind) {

@@ -17,6 +17,7 @@ import io.runink.service.provenance.RowVerdict;
 import io.runink.service.quarantine.DeadLetter;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.TableSources;
 import io.runink.servicekit.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,7 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
                 writer.run().scenario(),
                 SourceRows.after(
                         dag, route, SourceRows.of(context.workspace(), source, index, origin)),
+                isTable(dag, source.name()),
                 route,
                 writer.node(),
                 number + 1,
@@ -172,6 +174,7 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
                 run.run(),
                 run.scenario(),
                 SourceRows.after(dag, route, from(dag, rejected, index)),
+                isTable(dag, letter.source()),
                 route,
                 null,
                 null,
@@ -195,6 +198,10 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
         try (Stream<String> lines = Files.lines(row.file(), StandardCharsets.UTF_8)) {
             return lines.skip(row.line() - 1).findFirst();
         }
+    }
+
+    private boolean isTable(Dag dag, String source) {
+        return TableSources.of(dag, context.plugins().schemes()).contains(source);
     }
 
     private RowRoute route(RunRecord run, Dag dag, String from, String to) {

@@ -6,12 +6,16 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.ParameterBinding;
 import io.runink.api.dag.Placeholders;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.scheme.ConnectorTrait;
+import io.runink.api.scheme.DatasetKind;
+import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.Schemes;
 import io.runink.lineage.catalog.PipelineRuns.Execution;
 import io.runink.lineage.file.EventFiles;
@@ -48,6 +52,9 @@ public final class PipelineDatasets {
     /** Maximum cache size. Opening a DAG takes a millisecond or two. */
     private static final int CACHED_MAX = 5000;
 
+    /** The first part of {@code database.schema.table}. */
+    private static final Pattern DATABASE = Pattern.compile("^[^.]+\\.(?=[^.]+\\.[^.]+$)");
+
     /**
      * A source, sink or dead-letter queue.
      *
@@ -61,10 +68,15 @@ public final class PipelineDatasets {
             boolean writes,
             @Nullable DatasetSchema schema) {}
 
-    /** The use of a dataset by a pipeline of a herd. */
+    /**
+     * The use of a dataset by a pipeline of a herd.
+     *
+     * @param uri the absolute URI; empty if only the name in lineage is known
+     */
     private record Binding(
             String herd,
             DatasetName dataset,
+            String uri,
             boolean writes,
             @Nullable DatasetSchema schema,
             DatasetUse use) {}
@@ -123,10 +135,27 @@ public final class PipelineDatasets {
                             readers,
                             schema.columns(),
                             includes,
-                            name.aliases(schemes).stream().map(DatasetName::uri).toList()),
+                            name.aliases(schemes).stream().map(DatasetName::uri).toList(),
+                            address(bindings),
+                            table(name, schemes.of(name.namespace()))),
                     name);
         }
         return datasets;
+    }
+
+    private static @Nullable String address(List<Binding> bindings) {
+        return bindings.stream()
+                .map(Binding::uri)
+                .filter(it -> RemoteUri.parse(it).isPresent())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static @Nullable String table(DatasetName name, DatasetTraits traits) {
+        boolean table = traits.is(DatasetKind.TABLE) || traits.is(DatasetKind.VERSIONED_TABLE);
+        return table && !traits.has(ConnectorTrait.PATH_NAMES)
+                ? DATABASE.matcher(name.name()).replaceFirst("")
+                : null;
     }
 
     /** Groups by herd and dataset. A table that has two spellings gets the shorter one. */
@@ -141,7 +170,7 @@ public final class PipelineDatasets {
             DatasetName name = shorter.getOrDefault(it.dataset(), it.dataset());
             DatasetUse use = respelled(it.use(), shorter);
             grouped.computeIfAbsent(it.herd() + "/" + name.uri(), _ -> new ArrayList<>())
-                    .add(new Binding(it.herd(), name, it.writes(), it.schema(), use));
+                    .add(new Binding(it.herd(), name, it.uri(), it.writes(), it.schema(), use));
         }
         return grouped;
     }
@@ -164,7 +193,8 @@ public final class PipelineDatasets {
         for (PipelineParts.Use it :
                 parts.of(context.kernel(), pipeline, dag -> task(context, dag))) {
             DatasetName.of(it.uri())
-                    .map(name -> new Binding(pipeline.herd, name, it.writes(), null, it.use()))
+                    .map(name ->
+                            new Binding(pipeline.herd, name, it.uri(), it.writes(), null, it.use()))
                     .ifPresent(bindings::add);
         }
         return bindings;
@@ -226,14 +256,17 @@ public final class PipelineDatasets {
                 String uri =
                         (it.writes() ? version.outputs() : version.inputs())
                                 .getOrDefault(it.node(), it.pattern());
-                DatasetName name = DatasetName.of(uris.absolute(uri, it.options())).orElse(null);
+                String absolute = uris.absolute(uri, it.options());
+                DatasetName name = DatasetName.of(absolute).orElse(null);
                 if (name != null) {
                     RunSummary last =
                             it.writes()
                                     ? lastWriter(written, name)
                                     : published == null ? null : published.run();
                     DatasetUse use = use(pipeline, version.dag(), it, last);
-                    bindings.add(new Binding(pipeline.herd, name, it.writes(), it.schema(), use));
+                    bindings.add(
+                            new Binding(
+                                    pipeline.herd, name, absolute, it.writes(), it.schema(), use));
                 }
             }
         }
@@ -255,10 +288,10 @@ public final class PipelineDatasets {
         try {
             String event = new EventFiles(FileKind.LINEAGE.in(kernel.home())).lastLine(run.run());
             for (DataFlow flow : RunIndex.planned(pipeline.herd, pipeline.name, event)) {
-                bindings.add(new Binding(pipeline.herd, flow.to(), true, null, use));
+                bindings.add(new Binding(pipeline.herd, flow.to(), "", true, null, use));
                 flow.from()
                         .forEach(it ->
-                                bindings.add(new Binding(pipeline.herd, it, false, null, use)));
+                                bindings.add(new Binding(pipeline.herd, it, "", false, null, use)));
             }
         } catch (IllegalArgumentException e) {
             // The lineage is missing or invalid too, so the datasets are unknown.

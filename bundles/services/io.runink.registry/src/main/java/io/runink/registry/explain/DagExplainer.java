@@ -32,6 +32,7 @@ import io.runink.service.registry.DagDescription.RuleGuarantee;
 import io.runink.service.registry.DagDescription.ScenarioSource;
 import io.runink.service.registry.DagRegistry;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.TableSources;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,7 @@ public record DagExplainer(
                 PerRunRules.of(dag, IncrementalFlow.of(dag.nodes(), dag.edges(), plugins)),
                 proofs.stream().map(DagExplainer::guarantees).toList(),
                 source,
+                TableSources.of(dag, plugins.schemes()),
                 query.picture() ? DagSvg.draw(dag, plan) : null,
                 dag,
                 plan);

@@ -92,11 +92,17 @@ public final class DatasetUris {
             return written;
         }
         return connectors
-                .computeIfAbsent(
-                        uri.get().scheme(), it -> context.plugins().descriptor(it, "source"))
+                .computeIfAbsent(uri.get().scheme(), this::connector)
                 .filter(ConnectorDescriptor::remote)
                 .flatMap(it -> it.remote(PartitionKey.every(written), options))
                 .map(RemoteUri::toString)
                 .orElseGet(() -> uri.get().resolve(context.workspace().root()).toString());
+    }
+
+    /** A connector may only write. */
+    private Optional<ConnectorDescriptor> connector(String scheme) {
+        return context.plugins()
+                .descriptor(scheme, "source")
+                .or(() -> context.plugins().descriptor(scheme, "sink"));
     }
 }
