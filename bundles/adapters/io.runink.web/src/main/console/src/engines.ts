@@ -29,7 +29,7 @@ export interface Wanted {
 export function fault({ name, address, staging, parts: asked }: Wanted): string | null {
   if (name !== "" && !/^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name)) return `“${plain(name)}” is not a valid name. Use lowercase letters, digits and “-”.`;
   if (address !== "" && !/^(spark:\/\/[^\s:]+:\d+|yarn:client|k8s:\/\/\S+|local:\d+)/.test(address)) return `“${plain(address)}” is not a valid address. Use the form spark://master:7077.`;
-  if (staging !== "" && !/^(\/|s3:\/\/\{)/.test(staging)) return `“${plain(staging)}” is not an absolute path or s3://{CONNECTION}/PATH.`;
+  if (staging !== "" && !/^(\/|[a-z][a-z0-9+.-]*:\/\/\{)/.test(staging)) return `“${plain(staging)}” is not an absolute path or a bucket in the form SCHEME://{CONNECTION}/PATH.`;
   return asked === "" || /^\d{1,5}$/.test(asked) ? null : `“${plain(asked)}” is not a valid number of parts.`;
 }
 

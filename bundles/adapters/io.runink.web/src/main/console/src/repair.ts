@@ -58,15 +58,10 @@ export function columns(rows: readonly Rejection[], contract: Contract | undefin
   return [...known, ...names.filter((it) => !known.includes(it))];
 }
 
-/** Returns whether a source is a database, where the position of a row means nothing to a user. */
-export function isDatabase(uri: string): boolean {
-  return /^(?:postgres|mysql|mariadb|sqlserver|oracle|sqlite|duckdb|iceberg):/.test(uri);
-}
-
-/** Returns the key of a row from a database; null for other rows, and if the key is missing or masked. */
-export function rowKey(row: Rejected, dag: Pick<Dag, "nodes" | "contracts"> | undefined): string | null {
+/** Returns the key of a row from a table, where its position means nothing to a user; null for other rows, and if the key is missing or masked. */
+export function rowKey(row: Rejected, dag: Pick<Dag, "tableSources" | "contracts"> | undefined): string | null {
   const contract = dag?.contracts.find((it) => it.id === row.contract);
-  if (!contract || !isDatabase(dag?.nodes.find((it) => it.name === row.source)?.uri ?? "")) return null;
+  if (!contract || !dag?.tableSources.includes(row.source)) return null;
   const shown = (name: string) => values(row)[name] != null && !contract.fields.some((it) => it.name === name && (it.pii || it.masking));
   return contract.key.length > 0 && contract.key.every(shown) ? contract.key.map((it) => cell(values(row)[it])).join(", ") : null;
 }

@@ -217,6 +217,19 @@ await journey("a column leads to the columns that it is made of", async () => {
   await page.waitForURL(/at=file[^&]*%2Fprices\.csv/);
 });
 
+await journey("a run lists the files that it did not read, as text", async () => {
+  await open(`runs/${run}`);
+  await page.getByRole("row", { name: "<img src=x>␊.txt unmatched" }).waitFor();
+  assert.equal(await page.locator("main img").count(), 0);
+});
+
+await journey("the URI of a partition opens its dataset", async () => {
+  const { datasets } = await page.evaluate(async () => (await fetch("api/v1/datasets")).json());
+  const partition = datasets.find((it) => it.uri.endsWith("/refused/*.json")).uri.replace("*", "2026-01-01");
+  await open(`datasets?at=${encodeURIComponent(partition)}`);
+  await page.getByRole("heading", { name: "refused/*.json" }).waitFor();
+});
+
 await journey("rejected rows are corrected, tried and replayed; their new runs complete", async () => {
   await open("quarantine");
   await page.getByRole("link", { name: "price.greater-than" }).click();

@@ -1,5 +1,6 @@
+import { useMemo } from "preact/hooks";
 import { to } from "../address";
-import { query, useAnswer, type Answer } from "../api";
+import { query, useAnswer, useAnswers, type Answer } from "../api";
 import { herd } from "../herd";
 import type { Dataset, Schemas } from "../model";
 import { file, plain } from "../text";
@@ -12,24 +13,34 @@ export function graphLink(dataset: string, column?: string): string {
   return to(["graph"], { focus: dataset, column });
 }
 
-/** Finds a dataset by its URI, the URI that a scenario declares, its file name, or the URI of a partition. */
-export function findDataset(all: readonly Dataset[], name: string | null): Dataset | undefined {
-  if (name === null) return undefined;
+/** Finds a dataset by one of its URIs, the URI that a scenario declares, or its file name. */
+export function findDataset(all: readonly Dataset[], name: string): Dataset | undefined {
   return all.find((it) => it.uri === name)
     ?? all.find((it) => [...it.writers, ...it.readers].some((use) => use.declared === name))
     ?? all.find((it) => hasUri(it, name))
-    ?? all.find((it) => file(it.uri) === name)
-    ?? all.find((it) => it.uri.includes("*") && matches(it.uri, name));
+    ?? all.find((it) => file(it.uri) === name);
 }
 
 /** Returns whether a URI is one of the spellings that the server lists for a dataset. */
 export function hasUri(dataset: Dataset, uri: string): boolean {
-  return [dataset.uri, ...dataset.aliases].map(tableName).includes(tableName(uri));
+  return dataset.uri === uri || dataset.address === uri || dataset.aliases.includes(uri);
 }
 
-/** Lineage has a dot after the database, where a table's URI has a slash. */
-function tableName(uri: string): string {
-  return uri.replace(/^(?!s3:|gs:|az:|delta:)(\w+:\/\/[^/]+\/[^/]+)\//, "$1.");
+/**
+ * Finds the dataset of each name. The server resolves those that the list does not have, such as the URI of a
+ * partition. An answer is empty until it has responded.
+ */
+export function useFound(all: readonly Dataset[], names: readonly { readonly name: string; readonly herd: string | null }[]): Answer<Dataset>[] {
+  const listed = useMemo(() => names.map((it) => findDataset(all, it.name)), [all, JSON.stringify(names)]);
+  const paths = names.map((it) => query(`datasets/${encodeURIComponent(it.name)}`, { herd: it.herd }));
+  const unlisted = [...new Set(paths.filter((_, i) => !listed[i]))];
+  const answers = new Map(useAnswers<Dataset>(unlisted).map((it, i) => [unlisted[i], it]));
+  return listed.map((data, i) => (data ? { data } : answers.get(paths[i]) ?? {}));
+}
+
+/** Finds the dataset that a parameter of the URL names; null if there is no name. */
+export function useNamed(all: readonly Dataset[], name: string | null): Answer<Dataset> | null {
+  return useFound(all, name ? [{ name, herd: herd() }] : [])[0] ?? null;
 }
 
 /** Returns the URIs of the datasets from which one is directly built. */
@@ -44,20 +55,20 @@ export function downstream({ uri }: Dataset, all: readonly Dataset[]): string[] 
   return [...new Set(all.filter((it) => upstream(it, inEachHerd).includes(uri)).map((it) => it.uri))];
 }
 
-function matches(pattern: string, uri: string): boolean {
-  return new RegExp(`^${pattern.replace(/[.+?^${}()|[\]\\]/g, "\\$&").replace(/\*+/g, "[^/]*")}$`).test(uri);
+/** Returns the possible names of a dataset, shortest first. */
+function suffixes({ uri, address, table }: Named): string[] {
+  // Lineage replaces the slashes in some paths with dots.
+  const location = table ? uri : address ?? uri;
+  const paths = location.split("/").map((_, i, parts) => parts.slice(-i - 1).join("/"));
+  return [...new Set([table ?? "", ...paths.slice(file(location).split("/").length - 1)])].filter((it) => it !== "");
 }
 
-/** Returns the possible names of a dataset, shortest first. A table may omit its database. */
-function suffixes(uri: string): string[] {
-  const table = /^(?!file:|s3:|gs:|az:|delta:|kafka:).*\/[^./]+\.([^./]+\.[^./]+)$/.exec(uri)?.slice(1) ?? [];
-  const paths = uri.split("/").map((_, i, parts) => parts.slice(-i - 1).join("/"));
-  return [...table, ...paths.slice(file(uri).split("/").length - 1)];
-}
+type Named = Pick<Dataset, "uri"> & Partial<Pick<Dataset, "address" | "table">>;
 
 /** Returns a function that names a dataset by its file or table, with as much of its location as makes it unique. */
-export function shortNames(uris: readonly string[]): (uri: string) => string {
+export function shortNames(datasets: readonly Named[]): (uri: string) => string {
+  const byUri = new Map(datasets.map((it) => [it.uri, suffixes(it)]));
   const uses = new Map<string, number>();
-  for (const suffix of [...new Set(uris)].flatMap(suffixes)) uses.set(suffix, (uses.get(suffix) ?? 0) + 1);
-  return (uri) => plain(suffixes(uri).find((it) => it !== "" && (uses.get(it) ?? 0) <= 1) ?? uri);
+  for (const suffix of [...byUri.values()].flat()) uses.set(suffix, (uses.get(suffix) ?? 0) + 1);
+  return (uri) => plain((byUri.get(uri) ?? suffixes({ uri })).find((it) => (uses.get(it) ?? 0) <= 1) ?? uri);
 }

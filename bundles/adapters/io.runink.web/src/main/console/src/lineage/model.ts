@@ -42,7 +42,7 @@ export function buildGraph(datasets: readonly Dataset[], pipelines: readonly Pip
   ]);
   const { edges, reported } = linkParts(datasets, uses);
   const merged = mergeHerds(datasets);
-  const name = shortNames([...merged.keys()]);
+  const name = shortNames([...merged.values()]);
   const inputs = adjacency(uses, "to", "from");
   const statusOf = new Map(worstFirst(statuses).reverse().map((it) => [pipelineId(it.herd, it.pipeline), it]));
   const lastWrite = (uri: string) => Math.max(0, ...(merged.get(uri)?.writers ?? []).map((it) => (it.lastStarted ? Date.parse(it.lastStarted) : 0)));

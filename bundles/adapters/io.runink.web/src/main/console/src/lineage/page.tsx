@@ -10,7 +10,7 @@ import { deploymentProblems, unhealthy } from "../overview/health";
 import { Head } from "../parts/frame";
 import { None, Read } from "../parts/say";
 import { many, plain } from "../text";
-import { findDataset, graphLink, useDatasets } from "./datasets";
+import { graphLink, useDatasets, useFound, useNamed } from "./datasets";
 import { Details } from "./details";
 import { buildGraph, filterNodes, type Graph, type GraphNode } from "./model";
 import { Trace } from "./trace";
@@ -42,13 +42,16 @@ function Loaded({ datasets, pipelines, health }: { datasets: readonly Dataset[];
   const personal = parameters.has("personal");
   // The inventory opens every DAG, so it is only fetched for the filter.
   const inventory = useAnswer<Schemas["PersonalDataReport"]>(personal ? query("compliance/personal", { herd: herd() }) : null);
-  const graph = useMemo(() => {
-    const uris = (assumed: boolean) => [...new Set(inventory.data?.columns.filter((it) => it.assumed === assumed).map((it) => it.dataset))];
-    // One traced column makes a dataset certainly personal, so those come last.
-    const derived = new Map([true, false].flatMap((assumed) => uris(assumed).map((it) => [findDataset(datasets, it)?.uri ?? it, assumed] as const)));
-    return buildGraph(datasets, pipelines, health.problems, derived, Date.now(), health.statuses);
-  }, [datasets, pipelines, health.problems, inventory.data]);
-  const focus = findDataset(datasets, parameters.get("focus"))?.uri ?? parameters.get("focus");
+  // One traced column makes a dataset certainly personal, so those come last.
+  const columns = [true, false].flatMap((assumed) => inventory.data?.columns.filter((it) => it.assumed === assumed) ?? []);
+  const marks = [...new Map(columns.map((it) => [`${it.assumed} ${it.herd} ${it.dataset}`, { name: it.dataset, herd: it.herd, assumed: it.assumed }])).values()];
+  const found = useFound(datasets, marks);
+  const derived = marks.map((it, i) => [found[i]?.data?.uri ?? it.name, it.assumed] as const);
+  const graph = useMemo(
+    () => buildGraph(datasets, pipelines, health.problems, new Map(derived), Date.now(), health.statuses),
+    [datasets, pipelines, health.problems, JSON.stringify(derived)],
+  );
+  const focus = useNamed(datasets, parameters.get("focus"))?.data?.uri ?? parameters.get("focus");
   const focused = graph.nodes.find((it) => it.id === focus);
   const column = parameters.get("column");
   if (focus !== null && column !== null) return <ColumnView uri={focus} column={column} node={focused} />;
@@ -56,7 +59,9 @@ function Loaded({ datasets, pipelines, health }: { datasets: readonly Dataset[];
   const text = parameters.get("find") ?? "";
   const nodes = filterNodes(graph, { focus, text, personal });
   const counts = `${many(nodes.filter((it) => it.pipeline).length, "pipeline")}, ${many(nodes.filter((it) => it.dataset).length, "dataset")}`;
-  const gap = inventory.problem?.detail ?? (inventory.data?.missing.length ? `The lineage of ${inventory.data.missing.join(", ")} is unavailable.` : null);
+  // A dataset that no pipeline uses any longer is not found, and is not in the graph.
+  const failure = inventory.problem ?? found.find((it) => it.problem && it.problem.status !== 404)?.problem;
+  const gap = failure?.detail ?? (inventory.data?.missing.length ? `The lineage of ${inventory.data.missing.join(", ")} is unavailable.` : null);
   return (
     <>
       <Head title={focus === null ? "Graph" : `Lineage of ${focused?.label ?? focus}`} facts={<><span role="status">{counts}</span>{focus !== null && <a href={here({ focus: null })}>Whole graph</a>}</>}>

@@ -16,7 +16,7 @@ const ANY = "*";
  * @param lineage that of the run that last built it, if any
  */
 export function ReportedColumns({ of, all, lineage }: { of: Dataset; all: readonly Dataset[]; lineage: Answer<Lineage> | null }) {
-  const name = shortNames(all.map((it) => it.uri));
+  const name = shortNames(all);
   const origin = ({ uri, column }: SourceColumn) => (
     <div key={`${uri}/${column}`}><a href={to(["datasets"], { at: uri })}>{name(uri)}</a> {column === ANY ? <span class="quiet">any column</span> : plain(column)}</div>
   );

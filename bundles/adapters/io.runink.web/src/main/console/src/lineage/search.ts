@@ -16,7 +16,7 @@ export function useCatalogResults(): SearchResult[] {
   const contracts = useAnswer<Schemas["ContractList"]>("contracts").data?.contracts;
   return useMemo(() => {
     const all = datasets ?? [];
-    const shortName = shortNames(all.map((it) => it.uri));
+    const shortName = shortNames(all);
     return [
       ...all.map(({ uri, herd }) => ({ name: shortName(uri), kind: `dataset in ${herd}`, path: ["datasets"], query: { at: uri, herd } })),
       ...(contracts ?? []).map(({ id, herd }) => ({ name: id, kind: `contract in ${herd}`, path: ["contracts", id], query: { herd } })),

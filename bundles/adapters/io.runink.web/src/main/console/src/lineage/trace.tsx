@@ -36,7 +36,9 @@ function Loaded({ trace }: { trace: Schemas["LineageGraph"] }) {
   const down = trace.down.map((it) => ({ ...it, from: it.near, to: it.far }));
   const links = [...up, ...down];
   const all = new Map<string, Node>([trace, ...links.map((it) => it.far)].map((it) => [id(it), it]));
-  const name = shortNames([...all.values()].map((it) => it.dataset));
+  // A trace crosses herds, and has only URIs.
+  const listed = new Map(useAnswer<Schemas["DatasetList"]>("datasets").data?.datasets.map((it) => [it.uri, it]));
+  const name = shortNames([...all.values()].map(({ dataset: uri }) => listed.get(uri) ?? { uri }));
   const unmasked = new Set(links.filter((it) => it.masked.length === 0).map((it) => id(it.to)));
   // Downstream links are only some of a column's inputs, so they cannot show that the whole column is masked.
   const masked = new Set(up.map((it) => id(it.to)).filter((it) => !unmasked.has(it)));

@@ -1,6 +1,6 @@
 import { address, here, settle, to } from "../address";
 import { query as withQuery, useAnswer } from "../api";
-import { downstream, findDataset, graphLink, shortNames, upstream, useDatasets } from "../lineage/datasets";
+import { downstream, graphLink, shortNames, upstream, useDatasets, useNamed } from "../lineage/datasets";
 import { ReportedColumns } from "../lineage/reported";
 import type { Dag, Dataset, Lineage as ColumnLineage, Report, RunDetail, Schemas, SourceColumn } from "../model";
 import { refusal } from "../parts/deeds";
@@ -22,8 +22,9 @@ export function Datasets() {
   return <Read answer={datasets}>{(data) => <All found={data.datasets} />}</Read>;
 }
 
-/** The URI that commands accept: for a file, its scheme is the format. */
-function readable({ uri, writers, readers }: Dataset): string {
+/** The URI that commands accept: for a local file, its scheme is the format. */
+function readable({ uri, address: remote, writers, readers }: Dataset): string {
+  if (remote) return remote;
   const scheme = [...writers, ...readers][0]?.declared?.split(":")[0];
   return scheme ? uri.replace(/^file:/, `${scheme}:`) : uri;
 }
@@ -31,9 +32,11 @@ function readable({ uri, writers, readers }: Dataset): string {
 function All({ found }: { found: readonly Dataset[] }) {
   const { query } = address.value;
   const text = (query.get("find") ?? "").toLowerCase();
-  const at = query.get("at");
-  const chosen = findDataset(found, at);
-  const name = shortNames(found.map((it) => it.uri));
+  const named = useNamed(found, query.get("at"));
+  // The list would appear briefly while the server looks the name up.
+  if (named && !named.data && !named.problem) return <Read answer={named}>{() => null}</Read>;
+  const chosen = named?.data;
+  const name = shortNames(found);
   const shown = found.filter((it) => it.uri.toLowerCase().includes(text));
   return (
     <>
@@ -68,7 +71,7 @@ function Names({ herd: of, uses }: { herd: string; uses: Dataset["writers"] }) {
 
 function Neighbors({ title, uris, all }: { title: string; uris: readonly string[]; all: readonly Dataset[] }) {
   if (uris.length === 0) return null;
-  const name = shortNames(all.map((it) => it.uri));
+  const name = shortNames(all);
   return <><dt>{title}</dt><dd>{uris.map((at) => <a key={at} class="each short" href={to(["datasets"], { at })} title={plain(at)}>{name(at)}</a>)}</dd></>;
 }
 

@@ -4,7 +4,6 @@ import { graph } from "../graph";
 import type { Origin } from "../model";
 import { Rail, railWidth } from "../parts/rail";
 import { Read } from "../parts/say";
-import { isDatabase } from "../repair";
 import { count, plain } from "../text";
 
 /** Fetches the origin of a row in an output, or in the dead-letter queue `dlq`. */
@@ -19,7 +18,7 @@ export function OriginOf({ run, output, row }: { run: string; output: string; ro
 
 const NONE = { most: 0, on: () => null };
 
-export function Way({ of: { from, steps, combinedBy, otherSources } }: { of: Origin }) {
+export function Way({ of: { from, fromTable, steps, combinedBy, otherSources } }: { of: Origin }) {
   const names = steps.map((it) => ({ name: it.step }));
   const drawn = graph({ nodes: names, edges: names.slice(1).map((it, i) => ({ from: names[i]?.name ?? "", to: it.name, kind: "ROWS", when: "", contract: "" })) });
   const file = from.file ?? from.uri;
@@ -33,7 +32,7 @@ export function Way({ of: { from, steps, combinedBy, otherSources } }: { of: Ori
       <p>
         {unknown
           ? <>The origin is unknown after {combiners}, which may have computed this row from any rows of {source}{others && `, ${others}`}.</>
-          : <>From {source}{from.line !== null && !isDatabase(from.uri) && <>, line <b>{count(from.line)}</b></>}.</>}
+          : <>From {source}{from.line !== null && !fromTable && <>, line <b>{count(from.line)}</b></>}.</>}
         {from.changed && <span class="is-waits"> The file has changed since the run, so this line may now contain a different row.</span>}
       </p>
       {steps.length > 1 && <ol class="line">

@@ -84,7 +84,7 @@ function Plan({ name, steps }: { name: string; steps: readonly Step[] }) {
 }
 
 function States({ datasets }: { datasets: readonly DatasetStatus[] }) {
-  const name = shortNames([...new Set(datasets.map((it) => it.dataset))]);
+  const name = shortNames(datasets.map((it) => ({ uri: it.dataset })));
   return (
     <Section title="Datasets" aside={datasets.length > SHOWN && `${SHOWN} of ${count(datasets.length)}`}>
       <Table head={<tr><th>State</th><th>Dataset</th><th class="wide">Herd</th><th class="wide">Reason</th></tr>}>

@@ -120,6 +120,7 @@ function One({ run }: { run: RunDetail }) {
           {run.status === "failed" && <LastGood run={good} />}
           {report && report.rules.length > 0 && <Rules run={run.run} report={report} />}
           {report?.inputs && report.inputs.length > 0 && <Inputs inputs={report.inputs} />}
+          {report?.inputs.map(({ name, unread }) => unread && <Unread key={name} source={name} of={unread} />)}
           {report && (report.outputs.length > 0 || report.dlq) && <Outputs run={run} report={report} dag={dag} />}
           <Used run={run} dag={dag} />
         </aside>
@@ -251,6 +252,18 @@ function Inputs({ inputs }: { inputs: readonly Input[] }) {
           );
         })}
       </Table>
+    </Section>
+  );
+}
+
+/** Shows the files that a source saw in its directory and did not read. */
+function Unread({ source, of: { files, more } }: { source: string; of: Schemas["UnreadFiles"] }) {
+  return (
+    <Section title={`Not read by ${plain(source)}`}>
+      <Table>
+        {files.map((it, i) => <tr key={i}><td class="unread">{plain(it.name)}</td><td class="num quiet">{plain(it.reason)}</td></tr>)}
+      </Table>
+      {more > 0 && <p class="more">and {count(more)} more</p>}
     </Section>
   );
 }

@@ -5,7 +5,7 @@ import type { Dataset } from "../../src/model";
 
 const HOUR = 3_600_000;
 const use = (pipeline: string, hour = 0) => ({ pipeline, dag: "", node: "out", declared: null, inputs: null, lastRun: null, lastStarted: hour ? new Date(hour * HOUR).toISOString() : null });
-const dataset = (uri: string, rest: Partial<Dataset> = {}): Dataset => ({ uri, herd: "shop", type: "FILE", contract: null, writers: [], readers: [], includes: [], aliases: [], columns: [{ name: "id", personal: false }], ...rest });
+const dataset = (uri: string, rest: Partial<Dataset> = {}): Dataset => ({ uri, herd: "shop", type: "FILE", address: null, table: null, contract: null, writers: [], readers: [], includes: [], aliases: [], columns: [{ name: "id", personal: false }], ...rest });
 const load = { herd: "shop", name: "Load", dag: "", runs: [] };
 const PIPELINES = [load, { ...load, herd: "finance", name: "Sum" }];
 const DATASETS = [
@@ -45,17 +45,34 @@ it("a traversal ends in a cycle", () => {
   expect([...related([{ from: "a", to: "b" }, { from: "b", to: "a" }], ["a"])]).toEqual(["a", "b"]);
 });
 
+const names = (...all: Dataset[]) => all.map((it) => shortNames(all)(it.uri));
+
 it("datasets with the same file name get different names", () => {
-  const uris = ["file:///w/a/rejected.json", "file:///w/b/rejected.json", "file:///w/days/*.csv", "postgres://db:5432/shop.public.orders", "s3://lake/events/"];
-  expect(uris.map(shortNames(uris))).toEqual(["a/rejected.json", "b/rejected.json", "days/*.csv", "public.orders", "events/"]);
-  const tables = ["postgres://db:5432/dev.raw.orders", "postgres://db:5432/prod.raw.orders"];
-  expect(tables.map(shortNames(tables))).toEqual(["dev.raw.orders", "prod.raw.orders"]);
+  const uris = ["file:///w/a/rejected.json", "file:///w/b/rejected.json", "file:///w/days/*.csv", "s3://lake/events/"];
+  expect(names(...uris.map((it) => dataset(it)))).toEqual(["a/rejected.json", "b/rejected.json", "days/*.csv", "events/"]);
 });
 
-it("a partition belongs to the dataset whose pattern it matches", () => {
-  const all = [dataset("file:///a(1)/*.csv")];
-  expect(findDataset(all, "file:///a(1)/2026-03-01.csv")).toBe(all[0]);
-  expect(findDataset(all, "file:///a(1)/old/2026-03-01.csv")).toBeUndefined();
+it.each(["postgres", "tables"])("a table of %s omits its database, unless another has the same name", (scheme) => {
+  const table = (database: string, name: string) => dataset(`${scheme}://db:1/${database}.${name}`, { address: `${scheme}://db:1/${database}/${name}`, table: name });
+  expect(names(table("shop", "public.orders"), table("dev", "raw.orders"), table("prod", "raw.orders"))).toEqual(["public.orders", "dev.raw.orders", "prod.raw.orders"]);
+});
+
+it.each(["kafka", "topics"])("a topic of %s keeps its dots", (scheme) => {
+  const uri = `${scheme}://h:1/eu.people.v1`;
+  expect(names(dataset(uri, { address: uri }))).toEqual(["eu.people.v1"]);
+});
+
+it("files are named by their paths, even if lineage has replaced the slashes", () => {
+  const paths = ["in/a.csv", "in/b.v1.csv", "old/b.v1.csv", "days/*.csv"];
+  const expected = ["a.csv", "in/b.v1.csv", "old/b.v1.csv", "days/*.csv"];
+  expect(names(...paths.map((it) => dataset(`s3://lake/${it}`, { address: `s3://h:1/lake/${it}` })))).toEqual(expected);
+  expect(names(...paths.map((it) => dataset(`objects://h:1/lake.${it.replace("/", ".")}`, { address: `objects://h:1/lake/${it}` })))).toEqual(expected);
+});
+
+it("the list has only the URIs that the server gives, and no partitions", () => {
+  const all = [dataset("objects://h:1/days.*.csv", { address: "objects://h:1/days/*.csv" })];
+  expect(findDataset(all, "objects://h:1/days/*.csv")).toBe(all[0]);
+  expect(findDataset(all, "objects://h:1/days.2026-03-01.csv")).toBeUndefined();
 });
 
 const model = (uri: string, inputs: string[], readers: Dataset["readers"] = []) => dataset(uri, { columns: [], writers: [{ ...use("Load"), inputs }], readers });

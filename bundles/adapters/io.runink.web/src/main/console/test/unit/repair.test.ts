@@ -103,10 +103,10 @@ it("rows that replays reject again remain open", () => {
   expect(rejectedAgain("a", runs, new Map([["b", 0], ["c", 6], ["d", 10]]))).toEqual([{ run: "c", open: 6 }]);
 });
 
-it("identifies a database row by its key, unless that is missing or personal", () => {
-  const key = (uri: string, id: number | null, pii = false) => rowKey(
-    { source: "in", contract: "c", record: { id } } as unknown as Parameters<typeof rowKey>[0],
-    { nodes: [{ name: "in", uri }], contracts: [{ id: "c", key: ["id"], fields: [{ name: "id", pii }] }] } as unknown as Parameters<typeof rowKey>[1],
+it("identifies the row of a table by its key, unless that is missing or personal", () => {
+  const key = (source: string, id: number | null, pii = false) => rowKey(
+    { source, contract: "c", record: { id } } as unknown as Parameters<typeof rowKey>[0],
+    { tableSources: ["table"], contracts: [{ id: "c", key: ["id"], fields: [{ name: "id", pii }] }] } as unknown as Parameters<typeof rowKey>[1],
   );
-  expect([key("postgres://{db}/t", 2241), key("csv://t.csv", 1), key("postgres://{db}/t", null), key("postgres://{db}/t", 1, true)]).toEqual(["2241", null, null, null]);
+  expect([key("table", 2241), key("file", 1), key("table", null), key("table", 1, true)]).toEqual(["2241", null, null, null]);
 });

@@ -21,7 +21,7 @@ it("parts are filtered by status and by name, ignoring case", () => {
   expect(names("succeeded", "ord")).toEqual(["Orders"]);
 });
 
-it("the table of a part is found under its lineage name", () => {
-  const all = ["shop.mart.orders", "shop.orders"].map((name) => ({ uri: `postgres://db:5432/${name}`, aliases: name === "shop.orders" ? ["postgres://db:5432/shop.public.orders"] : [], writers: [], readers: [] }) as unknown as Dataset);
-  expect(["mart", "public", "other"].map((schema) => findDataset(all, `postgres://db:5432/shop/${schema}.orders`))).toEqual([...all, undefined]);
+it("the table of a part is found by its address, or by another name in lineage", () => {
+  const all = ["mart.orders", "orders"].map((name) => ({ uri: `postgres://db:5432/shop.${name}`, address: `postgres://db:5432/shop/${name}`, aliases: name === "orders" ? ["postgres://db:5432/shop.public.orders"] : [], writers: [], readers: [] }) as unknown as Dataset);
+  expect(["shop/mart", "shop.public", "shop/other"].map((schema) => findDataset(all, `postgres://db:5432/${schema}.orders`))).toEqual([...all, undefined]);
 });

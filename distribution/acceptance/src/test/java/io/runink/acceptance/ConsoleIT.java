@@ -36,7 +36,7 @@ final class ConsoleIT {
             @herd("lake")
             @contract("contracts/Positions.java")
             Scenario: Daily positions
-              @source("csv://positions.csv", contract="Position")
+              @source("csv://desks/*.csv", contract="Position")
               @sink("json://out/positions.json")
               @dlq("json://out/refused.json")
 
@@ -100,7 +100,8 @@ final class ConsoleIT {
         TestHerd.inThreads(runi, "herd/lake.herd");
         runi.write("contracts/Positions.java", CONTRACT);
         runi.write("features/positions.dsl", SCENARIO);
-        runi.write("positions.csv", ROWS);
+        runi.write("desks/positions.csv", ROWS);
+        runi.write("desks/<img src=x>\n.txt", "");
         runi.write("prices.csv", "id,price\n1,5\n2,-7\n3,x\n");
 
         compile("Daily positions", "dag.jar");

@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.ReleasedSchemes;
 import io.runink.api.scheme.Schemes;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +46,16 @@ final class ConnectorTraitsTest {
                     Map.entry("SignInSettings", "the console's own address"),
                     Map.entry("PackageSources", "addresses of package indexes"),
                     Map.entry("S3Plugin", "the Barn loads this jar before any plugin is started"));
+
+    /** The scripts in which a scheme's spelling means something else. */
+    private static final Map<String, String> SCRIPT_HOMONYMS =
+            Map.of(
+                    "manual/links.ts", "links in the manual",
+                    "execution/lines.ts", "the link to an engine's own console");
+
+    /** Matches whole lines of comments, so that no URI is taken for the start of one. */
+    private static final Pattern SCRIPT_COMMENT =
+            Pattern.compile("(?m)^[ \\t]*(//|/\\*|\\* |# ).*");
 
     private static final Pattern LITERAL =
             Pattern.compile(
@@ -75,7 +85,7 @@ final class ConnectorTraitsTest {
     void onlyTheFrozenTableNamesConnectors() throws Exception {
         Pattern names = names(ConnectorsTest.connectors().keySet());
         Map<String, List<String>> found = new TreeMap<>();
-        for (Path source : core()) {
+        for (Path source : core(House.sources())) {
             String name = String.valueOf(source.getFileName()).replace(".java", "");
             List<String> literals = names(Files.readString(source), names);
             if (!literals.isEmpty()) {
@@ -103,14 +113,71 @@ final class ConnectorTraitsTest {
         assertThat(names(code, names(ReleasedSchemes.all()))).hasSize(1);
     }
 
-    private static List<Path> core() throws IOException {
+    private static List<Path> core(List<Path> files) {
         List<Path> plugins =
                 Stream.of("connectors", "contract-plugins", "distribution", "examples", ".mvn")
                         .map(House.checkout()::resolve)
                         .toList();
-        return House.sources().stream()
-                .filter(it -> plugins.stream().noneMatch(it::startsWith))
+        return files.stream().filter(it -> plugins.stream().noneMatch(it::startsWith)).toList();
+    }
+
+    /**
+     * Finds schemes in a script. Regular expressions and keys need no quotes there, so a rare name
+     * counts wherever it occurs.
+     */
+    private static List<String> namesInScript(String source, Set<String> schemes) {
+        String rare =
+                schemes.stream().filter(it -> !WORDS.contains(it)).collect(Collectors.joining("|"));
+        return Pattern.compile(
+                        "\\b(%s)\\b|[\"'`^(|!](%s):(?! )".formatted(rare, String.join("|", WORDS)))
+                .matcher(SCRIPT_COMMENT.matcher(source).replaceAll(""))
+                .results()
+                .map(MatchResult::group)
                 .toList();
+    }
+
+    @Test
+    void theConsoleAndOtherScriptsNameNoConnectorsAndBuildNoPatterns() throws Exception {
+        Set<String> schemes = ConnectorsTest.connectors().keySet();
+        Pattern script =
+                Pattern.compile(".*/src/main/(console/src/.*(?<!\\.d)\\.tsx?|.*\\.(py|sh))");
+        Map<String, List<String>> found = new TreeMap<>();
+        Set<String> builders = new TreeSet<>();
+        for (Path file : core(House.files())) {
+            String path = House.checkout().relativize(file).toString();
+            if (script.matcher(path).matches()) {
+                String source = Files.readString(file);
+                String name = path.replaceFirst(".*/console/src/", "");
+                found.put(name, namesInScript(source, schemes));
+                if (source.contains("RegExp(")) {
+                    builders.add(name);
+                }
+            }
+        }
+
+        assertThat(found).containsKeys("repair.ts", "screens/run.tsx");
+        found.values().removeIf(List::isEmpty);
+        assertThat(found)
+                .as("let the server send the fact instead")
+                .containsOnlyKeys(SCRIPT_HOMONYMS.keySet());
+        // One finds control characters, and the other searches the output of a run.
+        assertThat(builders)
+                .as("let the server match patterns, with Glob")
+                .containsExactly("execution/lines.ts", "text.ts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/^(?:postgres|acme):/.test(uri)",
+                "/^(?!file:|s3:).*/.exec(uri)",
+                "uri.startsWith(`csv://${path}`)",
+                "['kafka'].includes(scheme)",
+                "const TABLES = { mysql: true };",
+                "link('acme://h') && uri.startsWith('json:')"
+            })
+    void eachWayToNameAConnectorInAScriptIsDetected(String code) {
+        assertThat(namesInScript(code, ReleasedSchemes.all())).hasSize(1);
     }
 
     @Test
