@@ -219,7 +219,7 @@ await journey("a column leads to the columns that it is made of", async () => {
 
 await journey("a run lists the files that it did not read, as text", async () => {
   await open(`runs/${run}`);
-  await page.getByRole("row", { name: "<img src=x>␊.txt unmatched" }).waitFor();
+  await page.getByRole("row", { name: "“<img src=x>␊.txt” unmatched" }).waitFor();
   assert.equal(await page.locator("main img").count(), 0);
 });
 

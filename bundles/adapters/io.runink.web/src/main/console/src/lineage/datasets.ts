@@ -28,7 +28,7 @@ export function hasUri(dataset: Dataset, uri: string): boolean {
 
 /**
  * Finds the dataset of each name. The server resolves those that the list does not have, such as the URI of a
- * partition. An answer is empty until it has responded.
+ * partition. A result is empty until it has responded.
  */
 export function useFound(all: readonly Dataset[], names: readonly { readonly name: string; readonly herd: string | null }[]): Answer<Dataset>[] {
   const listed = useMemo(() => names.map((it) => findDataset(all, it.name)), [all, JSON.stringify(names)]);

@@ -1,4 +1,5 @@
 import { herd } from "../herd";
+import { FileName } from "../lineage/name";
 import type { Schemas } from "../model";
 import { useAsked } from "../parts/asked";
 import { complete, type Coverage, Gaps } from "../parts/coverage";
@@ -8,7 +9,7 @@ import { Head, Section } from "../parts/frame";
 import { Mark } from "../parts/marks";
 import { None, Trouble } from "../parts/say";
 import { Table } from "../parts/table";
-import { count, file, many, plain } from "../text";
+import { count, many, plain } from "../text";
 import { forbidden, Place, Questions } from "./questions";
 
 type Masking = Schemas["MaskingReport"];
@@ -53,12 +54,12 @@ function Masks() {
       <div aria-live="polite">{data && <Found of={data} bad={data.faults.length} fine={`${many(data.columns.length, "column")} ${data.columns.length === 1 ? "is" : "are"} masked as the contracts require`} wrong={many(data.faults.length, "violation")} searched={`${many(data.scanned.length, "file")} searched for card numbers`} />}</div>
       {data && data.faults.length > 0 && (
         <Table head={<tr><th class="grow">Dataset</th><th>Column</th><th>Violation</th></tr>}>
-          {data.faults.map((it) => <tr key={it.dataset + it.column + it.problem}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.column)}</td><td class="is-wrong">{plain(it.problem)}</td></tr>)}
+          {data.faults.map((it) => <tr key={it.dataset + it.column + it.problem}><td class="name"><FileName of={it.dataset} /><Place of={it.dataset} /></td><td class="code">{plain(it.column)}</td><td class="is-wrong">{plain(it.problem)}</td></tr>)}
         </Table>
       )}
       {data && data.columns.length > 0 && (
         <Table head={<tr><th class="grow">Dataset</th><th>Column</th><th>Mask</th><th>Values</th><th class="wide">Pipeline</th></tr>}>
-          {data.columns.map((it, i) => <tr key={i}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.column)}</td><td>{it.rule}</td><td>{it.state}</td><td class="wide">{plain(it.pipeline)}</td></tr>)}
+          {data.columns.map((it, i) => <tr key={i}><td class="name"><FileName of={it.dataset} /><Place of={it.dataset} /></td><td class="code">{plain(it.column)}</td><td>{it.rule}</td><td>{it.state}</td><td class="wide">{plain(it.pipeline)}</td></tr>)}
         </Table>
       )}
       <Gaps of={data} />

@@ -1,6 +1,7 @@
 import { address, go, here, to } from "../address";
 import { query, useAnswer } from "../api";
 import { herd } from "../herd";
+import { FileName } from "../lineage/name";
 import type { Schemas } from "../model";
 import { Gaps } from "../parts/coverage";
 import { Evidence } from "../parts/evidence";
@@ -70,7 +71,7 @@ export function ColumnAccess() {
               <div class="block"><Section title="Derived columns">
                 {readers.length === 0 ? <None>No pipeline reads this column.</None> : (
                   <Table head={<tr><th class="grow">Dataset</th><th>Column</th><th>Values</th><th class="wide">Pipeline</th></tr>}>
-                    {readers.map((it, i) => <tr key={i}><td class="name"><a href={to(["lineage"], { dataset: `${it.dataset}.${it.column}` })}>{file(it.dataset)}</a></td><td class="code">{plain(it.column)}</td><td>{it.masked ? "masked" : "unmasked"}</td><td class="wide">{plain(it.pipeline)}</td></tr>)}
+                    {readers.map((it, i) => <tr key={i}><td class="name"><a href={to(["lineage"], { dataset: `${it.dataset}.${it.column}` })}><FileName of={it.dataset} /></a></td><td class="code">{plain(it.column)}</td><td>{it.masked ? "masked" : "unmasked"}</td><td class="wide">{plain(it.pipeline)}</td></tr>)}
                   </Table>
                 )}
               </Section></div>

@@ -1,6 +1,7 @@
 import { to } from "../address";
 import { query, useAnswer } from "../api";
 import { herd } from "../herd";
+import { FileName } from "../lineage/name";
 import type { Schemas } from "../model";
 import { Gaps } from "../parts/coverage";
 import { Evidence } from "../parts/evidence";
@@ -8,7 +9,7 @@ import { Head, Section } from "../parts/frame";
 import { InHerd } from "../parts/herd";
 import { None, Read } from "../parts/say";
 import { Rows, Table } from "../parts/table";
-import { file, plain } from "../text";
+import { plain } from "../text";
 import { Changes } from "./changes";
 import { Checks } from "./checks";
 import { ColumnAccess } from "./column";
@@ -56,7 +57,7 @@ function AllData() {
         <Section title="Personal data locations" aside={<Evidence of={personal.data} name="personal" />}>
           <Read answer={personal}>{({ columns }) => columns.length === 0 ? <None>No personal data found.</None> : (
             <Table foot={columns.some((it) => it.assumed) && "An assumed column could not be traced, so it has the labels of all its inputs."} head={<tr><th class="grow">Dataset</th><th>Column</th><th>Values</th><th class="wide">Mask</th><th class="wide">Pipeline</th></tr>}>
-              <Rows items={columns} columns={5} row={(it, i) => <tr key={i}><td class="name"><a href={to(["lineage"], { dataset: `${it.dataset}.${it.column}` })}>{file(it.dataset)}</a><Place of={it.dataset} /></td><td class="code"><a href={to(["compliance", "column"], { column: `${it.dataset}.${it.column}` })} title="Show access history">{plain(it.column)}</a></td><td>{it.state}{it.assumed && <>, <span class="is-waits">assumed</span></>}</td><td class="wide">{it.rule || <span class="zero">–</span>}</td><td class="wide">{it.role} by {plain(it.pipeline)}</td></tr>} />
+              <Rows items={columns} columns={5} row={(it, i) => <tr key={i}><td class="name"><a href={to(["lineage"], { dataset: `${it.dataset}.${it.column}` })}><FileName of={it.dataset} /></a><Place of={it.dataset} /></td><td class="code"><a href={to(["compliance", "column"], { column: `${it.dataset}.${it.column}` })} title="Show access history">{plain(it.column)}</a></td><td>{it.state}{it.assumed && <>, <span class="is-waits">assumed</span></>}</td><td class="wide">{it.rule || <span class="zero">–</span>}</td><td class="wide">{it.role} by {plain(it.pipeline)}</td></tr>} />
             </Table>
           )}</Read>
         </Section>
@@ -65,7 +66,7 @@ function AllData() {
         <div class="block">
           <Section title="Possible copies by functions, programs and tasks">
             <Table head={<tr><th class="grow">Dataset</th><th>Columns</th><th>May contain</th><th class="wide">Pipeline</th></tr>}>
-              <Rows items={personal.data.possible} columns={4} row={(it, i) => <tr key={i}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td class="code">{plain(it.columns.join(", ")) || "any"}</td><td class="code">{plain(it.origin)}</td><td class="wide">{plain(it.pipeline)}</td></tr>} />
+              <Rows items={personal.data.possible} columns={4} row={(it, i) => <tr key={i}><td class="name"><FileName of={it.dataset} /><Place of={it.dataset} /></td><td class="code">{plain(it.columns.join(", ")) || "any"}</td><td class="code">{plain(it.origin)}</td><td class="wide">{plain(it.pipeline)}</td></tr>} />
             </Table>
           </Section>
         </div>
@@ -74,8 +75,8 @@ function AllData() {
         <Section title="Retention" aside={<Evidence of={retention.data} name="retention" />}>
           <Read answer={retention}>{({ datasets, unlimited }) => datasets.length + unlimited.length === 0 ? <None>No contract specifies a retention period.</None> : (
             <Table head={<tr><th class="grow">Dataset</th><th>Retention</th><th>Until</th><th>State</th></tr>}>
-              {datasets.map((it) => <tr key={it.dataset}><td class="name">{file(it.dataset)}<Place of={it.dataset} /></td><td>{plain(it.retention)}</td><td>{it.until?.slice(0, 10) ?? "–"}</td><td class={it.state === "expired" ? "is-wrong" : ""}>{it.state}</td></tr>)}
-              {unlimited.map((it) => <tr key={it}><td class="name">{file(it)}<Place of={it} /></td><td>none</td><td>–</td><td class="is-waits">unlimited</td></tr>)}
+              {datasets.map((it) => <tr key={it.dataset}><td class="name"><FileName of={it.dataset} /><Place of={it.dataset} /></td><td>{plain(it.retention)}</td><td>{it.until?.slice(0, 10) ?? "–"}</td><td class={it.state === "expired" ? "is-wrong" : ""}>{it.state}</td></tr>)}
+              {unlimited.map((it) => <tr key={it}><td class="name"><FileName of={it} /><Place of={it} /></td><td>none</td><td>–</td><td class="is-waits">unlimited</td></tr>)}
             </Table>
           )}</Read>
         </Section>

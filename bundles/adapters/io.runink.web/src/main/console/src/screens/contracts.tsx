@@ -2,6 +2,7 @@ import { address, go, here, to } from "../address";
 import { query, useAnswer, useAnswers } from "../api";
 import { herd, usePipelines } from "../herd";
 import { graphLink, useDatasets } from "../lineage/datasets";
+import { FileName } from "../lineage/name";
 import type { Contract, Dag, Rule, Schemas } from "../model";
 import { Head, Section } from "../parts/frame";
 import { InHerd } from "../parts/herd";
@@ -119,7 +120,7 @@ function One({ id, chosen, other, versions }: { id: string; chosen: Version; oth
             </div>
             <aside class="notes">
               <Section title="Metadata"><dl class="pairs"><dt>Owner</dt><dd>{plain(contract.owner)}</dd><dt>Key</dt><dd>{contract.key.map(plain).join(", ") || "none"}</dd></dl></Section>
-              {datasets.length > 0 && <Section title="Datasets"><Table>{datasets.map(({ uri }) => <tr key={uri}><td class="name" title={plain(uri)}><a href={graphLink(uri)}>{file(uri)}</a></td></tr>)}</Table></Section>}
+              {datasets.length > 0 && <Section title="Datasets"><Table>{datasets.map(({ uri }) => <tr key={uri}><td class="name" title={plain(uri)}><a href={graphLink(uri)}><FileName of={uri} /></a></td></tr>)}</Table></Section>}
               <Section title="Versions" aside={<a href={to(["compliance", "contract"], { id })}>Change history</a>}><Table>{[...versions].reverse().map((it) => <tr key={it.version}><td class="name"><a href={here({ version: it.version, with: null })}>{it.version}</a></td><td class="num quiet">{recorded(it)}</td></tr>)}</Table></Section>
             </aside>
           </div>

@@ -1,6 +1,7 @@
 import { address, here, settle, to } from "../address";
 import { query as withQuery, useAnswer } from "../api";
 import { downstream, graphLink, shortNames, upstream, useDatasets, useNamed } from "../lineage/datasets";
+import { FileName } from "../lineage/name";
 import { ReportedColumns } from "../lineage/reported";
 import type { Dag, Dataset, Lineage as ColumnLineage, Report, RunDetail, Schemas, SourceColumn } from "../model";
 import { refusal } from "../parts/deeds";
@@ -8,7 +9,7 @@ import { Head, Section } from "../parts/frame";
 import { None, Read } from "../parts/say";
 import { Rows, Table } from "../parts/table";
 import { typeName } from "../rules";
-import { bytes, file, many, plain, rows as manyRows } from "../text";
+import { bytes, many, plain, rows as manyRows } from "../text";
 import { moment, zone } from "../time";
 import { History } from "./history";
 import { RulesOverRuns } from "./kept";
@@ -37,7 +38,7 @@ function All({ found }: { found: readonly Dataset[] }) {
   if (named && !named.data && !named.problem) return <Read answer={named}>{() => null}</Read>;
   const chosen = named?.data;
   const name = shortNames(found);
-  const shown = found.filter((it) => it.uri.toLowerCase().includes(text));
+  const shown = found.filter((it) => [it.uri, it.address].some((uri) => uri?.toLowerCase().includes(text)));
   return (
     <>
       <Head title={chosen ? name(chosen.uri) : many(found.length, "dataset")} facts={<span>{chosen ? `dataset in ${plain(chosen.herd)}` : "read or written by pipelines"}</span>} command={chosen ? ["runi", "head", readable(chosen)] : ["runi", "datasets", "list"]}>
@@ -146,7 +147,7 @@ function MadeOf({ all, datasets, dag }: { all: readonly SourceColumn[]; datasets
     // The run may have read one partition of the dataset, or a different input than later runs.
     const read = datasets.filter((it) => it.herd === dag?.herd && it.readers.some((use) => use.pipeline === dag.scenario && use.node === source));
     const at = (read.find((it) => it.uri === uri) ?? read[0])?.uri ?? uri;
-    return <span key={`${source}/${column}`} class="each" title={plain(how)}><a href={here({ at })}>{file(at)}</a> {plain(column)}{masked && <span class="quiet"> masked</span>}</span>;
+    return <span key={`${source}/${column}`} class="each" title={plain(how)}><a href={here({ at })}><FileName of={at} /></a> {plain(column)}{masked && <span class="quiet"> masked</span>}</span>;
   })}</>;
 }
 

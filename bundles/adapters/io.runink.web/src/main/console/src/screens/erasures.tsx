@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { query, useAnswer } from "../api";
 import { herd } from "../herd";
+import { FileName } from "../lineage/name";
 import type { Schemas } from "../model";
 import { useAsked } from "../parts/asked";
 import { Gaps } from "../parts/coverage";
@@ -10,7 +11,7 @@ import { Section } from "../parts/frame";
 import { Mark } from "../parts/marks";
 import { Trouble } from "../parts/say";
 import { Table } from "../parts/table";
-import { capital, count, file, plain } from "../text";
+import { capital, count, plain } from "../text";
 import { moment, zone } from "../time";
 import { Place } from "./questions";
 
@@ -104,13 +105,13 @@ function Certified({ of }: { of: Certificate }) {
       )}
       <div class="block"><Section title={<>Deleted by <span class="code">{of.id}</span></>} aside={<Evidence of={of} name={`erasure-${of.id}`} />}>
         <Table head={<tr><th>Type</th><th class="grow">From</th><th class="num">Rows</th></tr>}>
-          {of.deleted.map((it, i) => <tr key={i}><td>{it.what}</td><td class="name">{file(it.file)}<Place of={it.file} /></td><td class="num">{count(it.rows)}</td></tr>)}
+          {of.deleted.map((it, i) => <tr key={i}><td>{it.what}</td><td class="name"><FileName of={it.file} /><Place of={it.file} /></td><td class="num">{count(it.rows)}</td></tr>)}
         </Table>
       </Section></div>
       <div class="block"><Section title={of.state === "unfinished" ? "Remaining data" : "Remaining data to delete externally"}>
         {of.left.length === 0 ? <p class="state"><Mark shape="completed" />Nothing</p> : (
           <Table head={<tr><th>Dataset</th><th class="num">Rows</th><th>Condition</th><th>Reason</th></tr>}>
-            {of.left.map((it, i) => <tr key={i}><td><span class="each short" title={plain(it.dataset)}>{file(it.dataset)}<Place of={it.dataset} /></span></td><td class="num">{it.rows === null ? "unknown" : it.rows === 0 ? "–" : count(it.rows)}</td><td class="code">{plain(it.condition) || "–"}</td><td class="cause">{capital(plain(it.why))}</td></tr>)}
+            {of.left.map((it, i) => <tr key={i}><td><span class="each short" title={plain(it.dataset)}><FileName of={it.dataset} /><Place of={it.dataset} /></span></td><td class="num">{it.rows === null ? "unknown" : it.rows === 0 ? "–" : count(it.rows)}</td><td class="code">{plain(it.condition) || "–"}</td><td class="cause">{capital(plain(it.why))}</td></tr>)}
           </Table>
         )}
       </Section></div>

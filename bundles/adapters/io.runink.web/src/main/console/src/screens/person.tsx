@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { herd } from "../herd";
+import { FileName } from "../lineage/name";
 import type { Schemas } from "../model";
 import { useAsked } from "../parts/asked";
 import { complete, Gaps } from "../parts/coverage";
@@ -9,7 +10,7 @@ import { Head, Section } from "../parts/frame";
 import { Mark } from "../parts/marks";
 import { None, Trouble } from "../parts/say";
 import { Table } from "../parts/table";
-import { capital, count, file, many, plain, rows } from "../text";
+import { capital, count, many, plain, rows } from "../text";
 import { Erasures } from "./erasures";
 import { forbidden, Place, Questions } from "./questions";
 
@@ -89,7 +90,7 @@ function Places({ of, verb }: { of: Found; verb: Verb }) {
           <Table head={<tr><th class="grow">Dataset</th><th class="num">Rows</th><th class="wide">Lines</th><th class="wide">Unmasked</th>{wide && <th>State</th>}<th>{wide ? "Deleted by" : "Written by"}</th></tr>}>
             {of.places.map((it) => (
               <tr key={it.dataset + it.kind}>
-                <td class="name">{file(it.dataset)}{it.kind === "rejected" && <span class="quiet"> rejected</span>}<Place of={it.dataset} /></td>
+                <td class="name"><FileName of={it.dataset} />{it.kind === "rejected" && <span class="quiet"> rejected</span>}<Place of={it.dataset} /></td>
                 <td class="num">{count(it.rows)}</td>
                 <td class="wide second">{it.lines.slice(0, LINES).join(", ") || "–"}{it.lines.length > LINES && "…"}</td>
                 <td class="wide code">{plain(it.clear.join(", ")) || <span class="zero">–</span>}</td>

@@ -26,7 +26,7 @@ export function RefreshPage() {
       <>
         <Head title={summary(datasets)} command={["runi", "refresh", "--dry-run"]} />
         <Read answer={plan}>{({ steps }) => <>{[...new Set(steps.map((it) => it.herd))].map((name) => <Plan key={name} name={name} steps={steps.filter((it) => it.herd === name)} />)}</>}</Read>
-        {datasets.length > 0 && <States datasets={worstFirst(datasets)} />}
+        {datasets.length > 0 && <div class="block"><States datasets={worstFirst(datasets)} /></div>}
       </>
     )}</Read>
   );

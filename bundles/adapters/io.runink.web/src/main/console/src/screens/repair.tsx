@@ -132,7 +132,7 @@ export function Repair({ run, open, known, named, tried, setTried }: Props) {
         <Sent run={run.run} done={() => setTried(null)} />
         {!waits && settings.get("done") && <RefreshOffer herd={run.herd} />}
         {!waits && fresh ? fresh.status === "completed" && <p><span class="state"><Mark shape={passes ? "completed" : "failed"} />{verdict(fresh, named)}</span> <span class="is-wrong">{refusing(fresh)}</span></p>
-          : open > 0 && !waits && <p class="quiet">{settings.get("find") && !want.rows && <b>This applies to {which}, not only the search results. Select rows to narrow it. </b>}A test writes nothing. A replay reads {many === 1 ? "this line" : "these lines"} of <span class="code">{sources || "the source"}</span> again, as a new run.</p>}
+          : open > 0 && !waits && <p class="quiet">{settings.get("find") && !want.rows && <b>This applies to {which}, not only the search results. Select rows to narrow it. </b>}A test writes nothing. A replay reads {many === 1 ? "this row" : "these rows"} of <span class="code">{sources || "the source"}</span> again, as a new run.</p>}
         {ignored && <p class="is-waits">Edited values apply only to selected rows, and no row is selected.</p>}
         {[...new Set(Object.values(no))].map((it) => it && <p key={it} class="quiet">{it}</p>)}
       </div>

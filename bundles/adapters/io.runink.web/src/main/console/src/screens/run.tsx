@@ -256,12 +256,12 @@ function Inputs({ inputs }: { inputs: readonly Input[] }) {
   );
 }
 
-/** Shows the files that a source saw in its directory and did not read. */
+/** Shows the files that a source saw in its directory and did not read. The quotes reveal spaces at the ends of a name. */
 function Unread({ source, of: { files, more } }: { source: string; of: Schemas["UnreadFiles"] }) {
   return (
-    <Section title={`Not read by ${plain(source)}`}>
+    <Section title={`Not read by “${plain(source)}”`}>
       <Table>
-        {files.map((it, i) => <tr key={i}><td class="unread">{plain(it.name)}</td><td class="num quiet">{plain(it.reason)}</td></tr>)}
+        {files.map((it, i) => <tr key={i}><td class="unread">“{plain(it.name)}”</td><td class="num quiet">{plain(it.reason)}</td></tr>)}
       </Table>
       {more > 0 && <p class="more">and {count(more)} more</p>}
     </Section>
