@@ -1,6 +1,7 @@
 import { address, here, settle, to } from "../address";
 import { query as withQuery, useAnswer } from "../api";
-import { downstream, findDataset, graphLink, shortNames, upstream, useDatasets } from "../lineage/datasets";
+import { downstream, graphLink, shortNames, upstream, useDatasets, useNamed } from "../lineage/datasets";
+import { FileName } from "../lineage/name";
 import { ReportedColumns } from "../lineage/reported";
 import type { Dag, Dataset, Lineage as ColumnLineage, Report, RunDetail, Schemas, SourceColumn } from "../model";
 import { refusal } from "../parts/deeds";
@@ -8,7 +9,7 @@ import { Head, Section } from "../parts/frame";
 import { None, Read } from "../parts/say";
 import { Rows, Table } from "../parts/table";
 import { typeName } from "../rules";
-import { bytes, file, many, plain, rows as manyRows } from "../text";
+import { bytes, many, plain, rows as manyRows } from "../text";
 import { moment, zone } from "../time";
 import { History } from "./history";
 import { RulesOverRuns } from "./kept";
@@ -22,8 +23,9 @@ export function Datasets() {
   return <Read answer={datasets}>{(data) => <All found={data.datasets} />}</Read>;
 }
 
-/** The URI that commands accept: for a file, its scheme is the format. */
-function readable({ uri, writers, readers }: Dataset): string {
+/** The URI that commands accept: for a local file, its scheme is the format. */
+function readable({ uri, address: remote, writers, readers }: Dataset): string {
+  if (remote) return remote;
   const scheme = [...writers, ...readers][0]?.declared?.split(":")[0];
   return scheme ? uri.replace(/^file:/, `${scheme}:`) : uri;
 }
@@ -31,10 +33,12 @@ function readable({ uri, writers, readers }: Dataset): string {
 function All({ found }: { found: readonly Dataset[] }) {
   const { query } = address.value;
   const text = (query.get("find") ?? "").toLowerCase();
-  const at = query.get("at");
-  const chosen = findDataset(found, at);
-  const name = shortNames(found.map((it) => it.uri));
-  const shown = found.filter((it) => it.uri.toLowerCase().includes(text));
+  const named = useNamed(found, query.get("at"));
+  // The list would appear briefly while the server looks the name up.
+  if (named && !named.data && !named.problem) return <Read answer={named}>{() => null}</Read>;
+  const chosen = named?.data;
+  const name = shortNames(found);
+  const shown = found.filter((it) => [it.uri, it.address].some((uri) => uri?.toLowerCase().includes(text)));
   return (
     <>
       <Head title={chosen ? name(chosen.uri) : many(found.length, "dataset")} facts={<span>{chosen ? `dataset in ${plain(chosen.herd)}` : "read or written by pipelines"}</span>} command={chosen ? ["runi", "head", readable(chosen)] : ["runi", "datasets", "list"]}>
@@ -68,7 +72,7 @@ function Names({ herd: of, uses }: { herd: string; uses: Dataset["writers"] }) {
 
 function Neighbors({ title, uris, all }: { title: string; uris: readonly string[]; all: readonly Dataset[] }) {
   if (uris.length === 0) return null;
-  const name = shortNames(all.map((it) => it.uri));
+  const name = shortNames(all);
   return <><dt>{title}</dt><dd>{uris.map((at) => <a key={at} class="each short" href={to(["datasets"], { at })} title={plain(at)}>{name(at)}</a>)}</dd></>;
 }
 
@@ -143,7 +147,7 @@ function MadeOf({ all, datasets, dag }: { all: readonly SourceColumn[]; datasets
     // The run may have read one partition of the dataset, or a different input than later runs.
     const read = datasets.filter((it) => it.herd === dag?.herd && it.readers.some((use) => use.pipeline === dag.scenario && use.node === source));
     const at = (read.find((it) => it.uri === uri) ?? read[0])?.uri ?? uri;
-    return <span key={`${source}/${column}`} class="each" title={plain(how)}><a href={here({ at })}>{file(at)}</a> {plain(column)}{masked && <span class="quiet"> masked</span>}</span>;
+    return <span key={`${source}/${column}`} class="each" title={plain(how)}><a href={here({ at })}><FileName of={at} /></a> {plain(column)}{masked && <span class="quiet"> masked</span>}</span>;
   })}</>;
 }
 
