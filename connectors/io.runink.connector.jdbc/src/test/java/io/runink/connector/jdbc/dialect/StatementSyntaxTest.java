@@ -15,8 +15,14 @@ import org.junit.jupiter.api.Test;
 final class StatementSyntaxTest {
 
     /** Valid syntax that the parser does not support. */
-    private static final Pattern UNKNOWN =
-            Pattern.compile("AT TIME ZONE|RETURNING|CONTENT|SET CONSTRAINTS");
+    private static final Pattern UNKNOWN = Pattern.compile("AT TIME ZONE|RETURNING|CONTENT");
+
+    /**
+     * A production of Oracle's SQL Language Reference that the parser lacks. See
+     * https://docs.oracle.com/en/database/oracle/oracle-database/12.2/sqlrf/img_text/set_constraints.html
+     */
+    private static final String SET_CONSTRAINTS =
+            "SET CONSTRAINTS? (\\w+(, \\w+)*|ALL) (IMMEDIATE|DEFERRED)";
 
     private static String filled(String template) {
         return Statements.fill(
@@ -64,7 +70,11 @@ final class StatementSyntaxTest {
                                         + " NOT NULL)"));
         all.removeIf(it -> UNKNOWN.matcher(it).find());
         for (String sql : all) {
-            assertThat(SQLUtils.parseStatements(filled(sql), type)).as(sql).isNotEmpty();
+            if (type == DbType.oracle && sql.equals(statements.get(Sql.CHECK_DEFERRED))) {
+                assertThat(sql).matches(SET_CONSTRAINTS).endsWith(" ALL IMMEDIATE");
+            } else {
+                assertThat(SQLUtils.parseStatements(filled(sql), type)).as(sql).isNotEmpty();
+            }
         }
     }
 
