@@ -2,6 +2,7 @@ package io.runink.discover;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,8 +48,12 @@ record PersonalColumnNames(boolean people, boolean traits) {
 
     private static final Pattern TRAIT =
             Pattern.compile(
-                    ".*(e[ _-]?mail|phone|mobile|birth|passport|salary|(sur|last)[ _-]?name).*"
-                            + "|dob|ssn|iban|age|gender|sex");
+                    ".*(e[ _-]?mail|birth|passport|salary|(sur|last)[ _-]?name).*"
+                            + "|dob|ssn|iban|gender|sex");
+
+    /** A store has a telephone and a product has an age, but only people usually have both. */
+    private static final List<Pattern> SHARED_TRAITS =
+            List.of(Pattern.compile(".*(phone|mobile).*"), Pattern.compile("age"));
 
     private static final Pattern PEOPLE =
             Pattern.compile(
@@ -58,8 +63,10 @@ record PersonalColumnNames(boolean people, boolean traits) {
                             + "([ ._0-9-]|copy|data|dump|export|list|raw)*");
 
     static PersonalColumnNames of(String dataset, List<String> columns) {
+        Predicate<Pattern> present = trait -> columns.stream().anyMatch(it -> matches(trait, it));
         return new PersonalColumnNames(
-                matches(PEOPLE, dataset), columns.stream().anyMatch(it -> matches(TRAIT, it)));
+                matches(PEOPLE, dataset),
+                present.test(TRAIT) || SHARED_TRAITS.stream().allMatch(present));
     }
 
     boolean contain(String column) {

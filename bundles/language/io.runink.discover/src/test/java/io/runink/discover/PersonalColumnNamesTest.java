@@ -34,11 +34,16 @@ final class PersonalColumnNamesTest {
         "orders, owner_name, id, false",
         "payroll, Employee Name, id, true",
         "products, name, price, false",
+        "products, name, age, false",
+        "stores, name, phone, false",
+        "files, name, mobile_friendly, false",
+        "data, name, age phone, true",
+        "contacts, name, phone, true",
         "customer_groups, name, id, false"
     })
     void aNameIsMaskedIfTheRowsDescribePeopleAndIsReportedOtherwise(
             String dataset, String column, String other, boolean personal) {
-        List<String> names = List.of(column, other);
+        List<String> names = List.of((column + "," + other.replace(' ', ',')).split(",", -1));
         Discovery.Protection masks = new Discovery.Protection("k", List.of());
         List<ColumnProfile> profiles =
                 names.stream().map(PersonalColumnNamesTest::profile).toList();
