@@ -49,6 +49,29 @@ final class HeldRuns {
      * @param publish true to publish its staged outputs, false to remove them
      */
     RunReport release(String run, boolean publish) {
+        try {
+            if (!publish) {
+                awaitRetry(run);
+            }
+            return decide(run, publish);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ControlError.SERVICE_LATE.exception(
+                    "the command was interrupted, but the operation may continue in the background",
+                    "check the result with 'runi runs list'");
+        }
+    }
+
+    /** A server keeps retrying a failed commit, and an attempt that is running may yet succeed. */
+    private void awaitRetry(String run) throws InterruptedException {
+        while (asked.image().runs().containsKey(run)
+                && !agent.outstanding(run).isEmpty()
+                && agent.progress(run).isPresent()) {
+            Thread.sleep(TURN_MILLIS);
+        }
+    }
+
+    private RunReport decide(String run, boolean publish) throws InterruptedException {
         RunRecord record = asked.image().runs().get(run);
         if (!publish
                 && record != null
@@ -82,11 +105,6 @@ final class HeldRuns {
                     }
                 }
             });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ControlError.SERVICE_LATE.exception(
-                    "the command was interrupted, but the operation continues in the background",
-                    "check the result with 'runi runs list'");
         }
     }
 

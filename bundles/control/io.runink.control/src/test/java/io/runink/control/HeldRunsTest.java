@@ -165,6 +165,16 @@ final class HeldRunsTest {
         assertThat(barn.submitted()).isEmpty();
     }
 
+    @Test
+    void aDiscardWaitsForTheRetryOfAFailedCommit() {
+        put(RunStatus.COMMITTING);
+        agent.outstanding = List.of(problem());
+        agent.pollsOfRetry = 1;
+
+        assertThatThrownBy(() -> runs.release("r1", false)).hasMessageContaining("is discarded");
+        assertThat(barn.submitted()).hasSize(1);
+    }
+
     private static Problem problem() {
         return new Problem(
                 "RNK-TEST-001", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED, null, "changed", "look");
@@ -172,11 +182,18 @@ final class HeldRunsTest {
 
     private static final class Monitor implements RunMonitor {
         List<Problem> spoiled = List.of();
+        List<Problem> outstanding = List.of();
         Optional<RunProgress> progress = Optional.empty();
+        int pollsOfRetry;
 
         @Override
         public Optional<RunProgress> progress(String run) {
-            return progress;
+            return pollsOfRetry-- > 0 ? Optional.of(new RunProgress(0, 0, 0, 0, 0)) : progress;
+        }
+
+        @Override
+        public List<Problem> outstanding(String run) {
+            return outstanding;
         }
 
         @Override
