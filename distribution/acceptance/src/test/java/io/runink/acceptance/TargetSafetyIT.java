@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,35 @@ final class TargetSafetyIT {
 
         run("upsert", ", optional-columns=[\"town\"]").exits(0);
         assertThat(towns()).containsExactly("-");
+    }
+
+    /** The trigger's call of setval rules out a dry run. */
+    @Test
+    void discardingARunThatItsTargetRefusesLosesNoRowOfAnIncrementalSource() throws Exception {
+        tables.server.execute(
+                "INSERT INTO members VALUES (2, 'Chur')",
+                "CREATE SEQUENCE IF NOT EXISTS members_seen",
+                """
+                CREATE OR REPLACE FUNCTION members_refuse() RETURNS trigger LANGUAGE plpgsql
+                    AS $$ BEGIN PERFORM setval('members_seen', 1); RAISE 'no'; END $$
+                """,
+                "CREATE TRIGGER t AFTER INSERT ON members_copy EXECUTE FUNCTION members_refuse()");
+
+        Runi.Result failed = run("upsert", ", since=\"id\"");
+        String said = failed.out() + failed.err();
+        assertThat(said).contains("RNK-CONTROL-009", "a trigger or function");
+        Matcher remedy = Pattern.compile("'runi (runs discard [^']+)'").matcher(said);
+        assertThat(remedy.find()).isTrue();
+        tables.runi.run(remedy.group(1).split(" ", -1)).exits(0);
+        tables.server.execute(
+                """
+                CREATE OR REPLACE FUNCTION members_refuse() RETURNS trigger LANGUAGE plpgsql
+                    AS $$ BEGIN PERFORM setval('members_seen', 1); RETURN NULL; END $$
+                """);
+
+        assertThat(run("upsert", ", since=\"id\"").exits(0).json().path("warnings").toString())
+                .contains("RNK-POSTGRES-030");
+        assertThat(towns()).containsExactly("Bern", "Chur");
     }
 
     @Test

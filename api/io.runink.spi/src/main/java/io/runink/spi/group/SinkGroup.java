@@ -1,5 +1,6 @@
 package io.runink.spi.group;
 
+import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.SinkCommitter;
@@ -30,6 +31,11 @@ public interface SinkGroup extends AutoCloseable {
      * between them. Called after all writers are closed, and before the run is committed or held.
      */
     default void check(List<Member> members) throws IOException {}
+
+    /** Returns the warnings of {@link #check}, which the run then reports. */
+    default List<Problem> checkWarnings() {
+        return List.of();
+    }
 
     /**
      * Commits the members, in one transaction for each database and user. It must be idempotent

@@ -16,12 +16,16 @@ import io.runink.spi.group.GroupConnector;
 import io.runink.spi.group.SinkGroup;
 import io.runink.tck.fixture.TableRun;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +76,32 @@ public final class ConstraintCases {
 
         SinkContext sink(String table, String run, String... options);
 
-        void execute(String... statements) throws SQLException;
+        /** Returns the administrator's connection, which all tests share to save logins. */
+        Connection administrator() throws SQLException;
 
-        List<String> query(String select) throws SQLException;
+        default void execute(String... statements) throws SQLException {
+            try (Statement statement = administrator().createStatement()) {
+                for (String sql : statements) {
+                    statement.execute(sql);
+                }
+            }
+        }
+
+        /** Returns rows of values that bars separate. */
+        default List<String> query(String select) throws SQLException {
+            List<String> rows = new ArrayList<>();
+            try (Statement statement = administrator().createStatement();
+                    ResultSet found = statement.executeQuery(select)) {
+                while (found.next()) {
+                    StringJoiner row = new StringJoiner("|");
+                    for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+                        row.add(found.getString(i));
+                    }
+                    rows.add(row.toString());
+                }
+            }
+            return rows;
+        }
 
         /** Returns the SQL type of the columns that delimit a version. */
         String time();
@@ -103,6 +130,7 @@ public final class ConstraintCases {
     private final Write mode;
     private Database plainLogin;
     private String valueType = "string";
+    private String dryRun = "auto";
     private boolean renames;
     private long token;
 
@@ -187,6 +215,11 @@ public final class ConstraintCases {
         valueType = type;
     }
 
+    /** Sets the option {@code dry-run} of the table's sink in later runs. */
+    public void dryRun(String choice) {
+        dryRun = choice;
+    }
+
     /** Makes {@code GROUP} write {@code @_plain} with another login, and so in its own commit. */
     public void writePlainAs(Database login) {
         plainLogin = login;
@@ -227,6 +260,7 @@ public final class ConstraintCases {
             List<SinkGroup.Member> members =
                     List.of(stage(own, context, rows, List.of(other)), parent);
             group.check(members);
+            warnings.addAll(group.checkWarnings());
             return plainLogin.equals(database) ? members : members.reversed();
         } catch (RuninkException e) {
             try (SinkCommitter committer = database.connector().committer(context)) {
@@ -237,7 +271,8 @@ public final class ConstraintCases {
     }
 
     private SinkContext sink(Database login, String name) {
-        return login.sink(name, UUID.randomUUID().toString(), mode.options.split(" ", -1));
+        String options = mode.options + (name.equals(table) ? " dry-run=" + dryRun : "");
+        return login.sink(name, UUID.randomUUID().toString(), options.split(" ", -1));
     }
 
     private SinkGroup.Member stage(
@@ -272,7 +307,7 @@ public final class ConstraintCases {
         }
     }
 
-    private void commit(List<SinkGroup.Member> members) throws IOException {
+    public void commit(List<SinkGroup.Member> members) throws IOException {
         try (SinkGroup group = database.connector().sinks().orElseThrow()) {
             var _ = group.commitAll(members, ++token);
         }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport.Changes;
+import io.runink.slice.error.SliceError;
+import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.Stage;
+import io.runink.slice.sink.CommitReview;
 import io.runink.slice.sink.RemoteSink;
 import io.runink.slice.sink.RemoteSinks;
 import io.runink.spi.connector.Network;
@@ -39,6 +43,8 @@ final class RemoteSinksTest {
                     "Row", "row", "1.0.0", "", "Row", List.of(ID), List.of(), null, null, null);
 
     private static final Map<String, String> URIS = Map.of("a", "log://h/a", "b", "log://h/b");
+
+    private static final Problem WARNING = SliceError.COLUMN_ADDED.problem("it may fail", "wait");
 
     private RemoteSinks sinks = new RemoteSinks(URIS, Set.of(), false);
     private final Map<String, OtherSink> others = new HashMap<>();
@@ -80,6 +86,11 @@ final class RemoteSinksTest {
         @Override
         public void check(List<Member> members) {
             log.add("check " + members.size());
+        }
+
+        @Override
+        public List<Problem> checkWarnings() {
+            return List.of(WARNING);
         }
 
         @Override
@@ -196,9 +207,12 @@ final class RemoteSinksTest {
                                     Network.NONE,
                                     Map.of())));
         }
+        QualityReport report = new QualityReport();
+        all.forEach(it -> it.reviewWith(new CommitReview("it", null, false, report)));
 
         finish(all.getFirst(), all.getLast());
 
+        assertThat(report.warnings()).containsExactly(WARNING);
         assertThat(log.subList(2, log.size())).containsExactly("check 2", "commit 2");
         assertThat(all.getFirst().changes()).isEmpty();
         assertThat(all.getLast().changes()).contains(new Changes(1, 0, 0, 0));

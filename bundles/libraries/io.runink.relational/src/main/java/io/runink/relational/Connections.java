@@ -16,6 +16,13 @@ public final class Connections {
 
     private Connections() {}
 
+    /** Rolls back any transaction. A lost connection has none, and its error must not be hidden. */
+    public static void rollBackIfOpen(Connection connection) throws SQLException {
+        if (!connection.isClosed() && !connection.getAutoCommit()) {
+            connection.rollback();
+        }
+    }
+
     /** Runs statements whose results are not needed. */
     public static void run(Connection connection, String... statements) throws SQLException {
         try (Statement statement = connection.createStatement()) {

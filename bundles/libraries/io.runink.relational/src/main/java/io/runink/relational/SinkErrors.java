@@ -92,21 +92,10 @@ public record SinkErrors(TableUri table) {
                         remedy);
     }
 
-    /** Warns that a dry run could consume the numbers that the commit needs. */
+    /** Warns that a generated column seems to have too few numbers for the new rows. */
     public Problem fewNumbers(String column, String remedy) {
         String problem =
-                "column '%s' of %s may soon run out of numbers, so there is no dry run"
-                        .formatted(column, table.place());
-        return table.code(SqlError.UNVERIFIED).problem(problem, remedy);
-    }
-
-    /** Warns that the table can refuse rows, but that a dry run could have a lasting effect. */
-    public Problem irreversible(String remedy) {
-        String problem =
-                "a trigger or function of "
-                        + table.place()
-                        + " may have effects that a rollback does not undo, so there is no dry"
-                        + " run, and a refused row would block the commit";
+                "column '%s' of %s may soon run out of numbers".formatted(column, table.place());
         return table.code(SqlError.UNVERIFIED).problem(problem, remedy);
     }
 

@@ -18,7 +18,23 @@ public final class SinkOptions {
             "skipped-rows=choice:fail|allow:whether a policy, trigger or rule of the table may"
                     + " skip rows; by default, the commit fails if its row count shows that";
 
+    public static final String DRY_RUN =
+            "dry-run=choice:auto|always|never:whether the commit is first run and rolled back,"
+                    + " which runs triggers twice and skips numbers; by default, only if the"
+                    + " table may refuse staged rows and that has no lasting effect";
+
     private SinkOptions() {}
+
+    /** The values of {@link #DRY_RUN}. */
+    public enum DryRunChoice {
+        AUTO,
+        ALWAYS,
+        NEVER;
+
+        public static DryRunChoice of(SinkContext context) {
+            return valueOf(context.option("dry-run").orElse("auto").toUpperCase(Locale.ROOT));
+        }
+    }
 
     /** How existing rows are treated. */
     public enum Mode {

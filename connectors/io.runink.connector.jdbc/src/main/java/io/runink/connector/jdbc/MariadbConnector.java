@@ -76,7 +76,8 @@ import io.runink.spi.group.SourceGroup;
             TableOptions.AT,
             TableOptions.MOST_DELETED,
             TableOptions.WHERE,
-            SinkOptions.SKIPPED_ROWS
+            SinkOptions.SKIPPED_ROWS,
+            SinkOptions.DRY_RUN
         })
 public final class MariadbConnector extends MysqlFamilyConnector {
 

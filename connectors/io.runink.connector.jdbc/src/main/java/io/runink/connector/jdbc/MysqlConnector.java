@@ -75,7 +75,8 @@ import io.runink.spi.group.SourceGroup;
             TableOptions.AT,
             TableOptions.MOST_DELETED,
             TableOptions.WHERE,
-            SinkOptions.SKIPPED_ROWS
+            SinkOptions.SKIPPED_ROWS,
+            SinkOptions.DRY_RUN
         })
 public final class MysqlConnector extends MysqlFamilyConnector {
 

@@ -122,6 +122,8 @@ final class OracleConnectorIT {
                                     + "2026-01-31 09:30:00.123456|2026-01-31T08:30:00.123456Z|"
                                     + "AP8=");
         }
+        assertThat(datasets.read("types", contract("ts string", "o string")))
+                .containsExactly("2026-01-31 09:30:00.123456789|2026-01-31T08:30:00.123456789Z");
     }
 
     @Test

@@ -112,8 +112,9 @@ final class SqlServerConnectorIT {
                                 + "2026-01-31|09:30:00.123456|2026-01-31 09:30:00.123456|"
                                 + "2026-01-31T08:30:00.123456Z|"
                                 + "00000000-0000-0000-0000-00000000000a|AP8=");
-        assertThat(datasets.read("PUBLIC.types", contract("l string")))
-                .containsExactly("2026-01-31 09:30:00.1234567");
+        assertThat(datasets.read("PUBLIC.types", contract("tm string", "l string", "o string")))
+                .containsExactly(
+                        "09:30:00.1234567|2026-01-31 09:30:00.1234567|2026-01-31T08:30:00.1234567Z");
     }
 
     @Test

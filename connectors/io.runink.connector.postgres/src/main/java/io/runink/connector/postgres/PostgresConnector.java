@@ -116,7 +116,8 @@ import java.util.Optional;
             TableOptions.WHERE,
             DeclaredTypes.OPTION,
             DependentViews.OPTION,
-            SinkOptions.SKIPPED_ROWS
+            SinkOptions.SKIPPED_ROWS,
+            SinkOptions.DRY_RUN
         })
 public final class PostgresConnector
         implements TrialConnector,

@@ -73,7 +73,8 @@ import io.runink.spi.trial.TrialLocation;
             SnowflakeSinks.KEY,
             SnowflakeSinks.SCHEMA,
             SnowflakeSinks.MOST_DELETED,
-            SinkOptions.SKIPPED_ROWS
+            SinkOptions.SKIPPED_ROWS,
+            SinkOptions.DRY_RUN
         })
 public final class SnowflakeConnector implements TrialConnector, TaskConnector {
 

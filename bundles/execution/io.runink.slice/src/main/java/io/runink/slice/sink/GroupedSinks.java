@@ -1,5 +1,6 @@
 package io.runink.slice.sink;
 
+import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.slice.error.Failures;
 import io.runink.spi.connector.Connector;
@@ -46,15 +47,17 @@ public final class GroupedSinks {
         members.put(node, new SinkGroup.Member(context, prepared));
     }
 
-    /** Checks the members once all have been added. */
-    void check() {
-        if (members.size() == size) {
-            // Close now, or connections would idle until the commit, which may take long.
-            try (group) {
-                group.check(changed());
-            } catch (IOException e) {
-                throw failure(e);
-            }
+    /** Checks the members once all have been added, and returns the warnings. */
+    List<Problem> check() {
+        if (members.size() < size) {
+            return List.of();
+        }
+        // Close now, or connections would idle until the commit, which may take long.
+        try (group) {
+            group.check(changed());
+            return group.checkWarnings();
+        } catch (IOException e) {
+            throw failure(e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.runink.slice.sink;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.api.slice.SliceMessage.Written;
 import io.runink.slice.error.Failures;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class RemoteSink extends ParallelSink {
     private boolean committed;
     private boolean joined;
     private @Nullable CommitReview review;
+    private Consumer<Problem> warnings = commitWarnings::add;
     private @Nullable DeletedKeys deleted;
     private Optional<Changes> changes = Optional.empty();
 
@@ -72,6 +75,7 @@ public final class RemoteSink extends ParallelSink {
     /** Has the commit reviewed. Call before the first row. */
     public void reviewWith(CommitReview pending) {
         review = pending;
+        warnings = pending.report()::warn;
     }
 
     /** Returns whether the connector can apply the deletions of a change log. */
@@ -139,7 +143,7 @@ public final class RemoteSink extends ParallelSink {
         state = review == null ? state : conclude(state);
         if (group != null) {
             group.add(node(), second.context(), state);
-            group.check();
+            group.check().forEach(warnings);
         }
         return new Written(node(), rows, 0, "", false, state, missing);
     }

@@ -42,7 +42,7 @@ public record TableAdoption(
             Pattern.compile(
                     "|name|from|contract|mode|key|reveal|types|track|at|where|since|lag|query"
                             + "|\\w+-tables|complete|take|again-from|skipped-rows|most-deleted"
-                            + "|schema");
+                            + "|schema|dry-run");
 
     /** Generates a replication of the new tables, and moves its tags into the run's scenario. */
     public DriftService.AddedTables add() {

@@ -2,6 +2,7 @@ package io.runink.connector.jdbc.server;
 
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.relational.Connections;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.Conditions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ public record ForeignKey(
      */
     public record Table(String database, String name, boolean ignoreCase) {
 
-        public boolean is(DatasetUri address) {
+        public boolean is(TableUri address) {
             return same(database, address.database()) && same(name, address.table());
         }
 

@@ -1,21 +1,37 @@
 package io.runink.connector.jdbc.write;
 
+import io.runink.api.error.Problem;
 import io.runink.connector.jdbc.dialect.Sql;
+import io.runink.connector.jdbc.server.ForeignKey;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.Transactions;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.CommitSequence;
 import io.runink.relational.commit.DryRun;
+import io.runink.relational.commit.DryRun.Obstacle;
 import io.runink.relational.commit.StagedTable.Phase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The commit of the sinks that share a login. */
 final class CommitTransaction extends CommitSequence<TableCommit> {
+
+    /** A dry run does not change a table, because a rollback would not undo that. */
+    private static final Obstacle UNALTERED =
+            Obstacle.of(
+                    "the rows need a change of a table that only the commit makes",
+                    "change the table before the run");
+
+    /** ER_NO_REFERENCED_ROW and ER_ROW_IS_REFERENCED, without and with the details. */
+    private static final Set<Integer> FOREIGN_KEY_VIOLATIONS = Set.of(1216, 1217, 1451, 1452);
 
     private boolean provisional;
     private ForeignKeys keys = new ForeignKeys(List.of(), List.of());
@@ -45,41 +61,57 @@ final class CommitTransaction extends CommitSequence<TableCommit> {
      * Moves the rows of the tables that need it, and rolls that back.
      *
      * @param needs what the writers have found, by run
-     * @param parentsElsewhere whether rows may refer to those of another transaction of the run
+     * @return the warnings about dry runs that were omitted or ended early
      */
-    void dryRun(Map<String, DryRun> needs, boolean parentsElsewhere) throws SQLException {
+    List<Problem> dryRun(Map<String, DryRun> needs) throws SQLException {
         Function<TableCommit, DryRun> need =
-                it -> needs.getOrDefault(it.context().run(), DryRun.NONE);
-        if (tables.stream().allMatch(it -> need.apply(it).scope() == DryRun.Scope.NONE)) {
-            return;
+                it -> needs.getOrDefault(it.context().run(), DryRun.none(it.address()));
+        if (tables.stream().map(need).noneMatch(DryRun::needed)) {
+            return List.of();
         }
         for (TableCommit table : tables) {
             use(table).inspect(connection);
         }
-        // The tables are not created or changed, because a rollback would not undo that.
-        DryRun.run(
+        return DryRun.run(
                 tables,
-                it -> need.apply(it).unless(!it.writableAsItIs()),
+                it -> it.writableAsItIs() ? need.apply(it) : need.apply(it).with(UNALTERED),
                 ForeignKeys.of(connection, tables)::linked,
-                some -> new CommitTransaction(connection, some).moveAndRollBack(parentsElsewhere));
+                (some, absent) -> new CommitTransaction(connection, some).moveAndRollBack(absent));
     }
 
-    private void moveAndRollBack(boolean parentsElsewhere) throws SQLException {
+    private Optional<Obstacle> moveAndRollBack(List<TableUri> absent) throws SQLException {
         provisional = true;
         connection.setAutoCommit(true);
         try {
             connection.setCatalog(tables.getFirst().address().database());
             moveProvisionally();
+            return Optional.empty();
         } catch (SQLException e) {
             FailureKind kind = ServerFailures.failure(e, tables.getFirst().address().dialect());
-            boolean inconclusive =
-                    (parentsElsewhere && kind == FailureKind.NO_SUCH_ROW)
-                            || tables.stream().anyMatch(it -> it.changePrevents(kind));
-            if (!inconclusive) {
-                throw failure(e);
+            if (tables.stream().anyMatch(it -> it.changePrevents(kind))) {
+                return Optional.of(UNALTERED);
             }
+            if (violatesKeyOf(absent, e)) {
+                return Optional.of(Obstacle.OTHER_ROWS);
+            }
+            throw failure(e);
+        } finally {
+            Connections.rollBackIfOpen(connection);
         }
-        connection.rollback();
+    }
+
+    /** Returns whether an error is about a foreign key that leads from or to one of some tables. */
+    private boolean violatesKeyOf(List<TableUri> some, SQLException e) throws SQLException {
+        if (some.isEmpty() || !FOREIGN_KEY_VIOLATIONS.contains(e.getErrorCode())) {
+            return false;
+        }
+        // The server omits the name of a key if the user lacks privileges on one of its tables.
+        String message = String.valueOf(e.getMessage());
+        return !message.contains("CONSTRAINT")
+                || ForeignKey.all(connection).stream()
+                        .filter(it -> message.contains(it.name()))
+                        .flatMap(it -> Stream.of(it.child(), it.parent()))
+                        .anyMatch(it -> some.stream().anyMatch(it::is));
     }
 
     @Override

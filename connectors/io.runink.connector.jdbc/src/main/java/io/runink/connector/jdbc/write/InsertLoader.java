@@ -16,7 +16,9 @@ import io.runink.relational.Connections;
 import io.runink.relational.ContractTypes;
 import io.runink.relational.FailureKind;
 import io.runink.relational.SinkOptions;
+import io.runink.relational.SinkOptions.DryRunChoice;
 import io.runink.relational.StagingNames;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.Batch;
 import io.runink.relational.commit.Deletions;
 import io.runink.relational.commit.DryRun;
@@ -31,7 +33,6 @@ import io.runink.relational.table.TablePlan;
 import io.runink.relational.table.TableShape;
 import io.runink.relational.table.TargetTable;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
-import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import io.runink.spi.connector.TwoPhaseWriter.Review;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -289,28 +290,28 @@ final class InsertLoader implements SinkDialect.Loader {
             return;
         }
         TargetRisks risks = new TargetRisks(address, load);
-        boolean grouped = together.test(sink.context().uri());
-        DryRun needed = risks.dryRun(connection, deletions, grouped, sink::warn);
-        needed = risks.requireNumbers(connection, rows, needed, sink::warn);
-        if (sink.others().stream().anyMatch(this::commitsSeparately)) {
-            needed = needed.withoutOtherRows();
-        }
-        Map<String, DryRun> own = Map.of(sink.context().run(), needed);
-        if (grouped) {
+        DryRun need =
+                risks.dryRun(connection, deletions, DryRunChoice.of(sink.context()), elsewhere());
+        need = risks.requireNumbers(connection, rows, need);
+        Map<String, DryRun> own = Map.of(sink.context().run(), need);
+        if (together.test(sink.context().uri())) {
             dryRuns.putAll(own);
-        } else if (needed.scope() != DryRun.Scope.NONE) {
+        } else if (need.needed()) {
             connection.setAutoCommit(true);
-            transaction(connection, state).dryRun(own, parents.anyWritten());
+            transaction(connection, state).dryRun(own).forEach(sink::warn);
         }
     }
 
-    /** Returns whether another transaction of the run writes to the same server. */
-    private boolean commitsSeparately(OtherSink other) {
-        return !other.unchanged()
-                && !together.test(other.uri())
-                && RemoteUri.parse(other.uri())
-                        .filter(it -> it.endpoint().equals(address.server().endpoint()))
-                        .isPresent();
+    /** Returns the tables of the server that other transactions of the run write. */
+    private List<TableUri> elsewhere() {
+        return sink.others().stream()
+                .filter(it -> !it.unchanged() && !together.test(it.uri()))
+                .filter(it ->
+                        RemoteUri.parse(it.uri())
+                                .filter(uri -> uri.endpoint().equals(address.server().endpoint()))
+                                .isPresent())
+                .<TableUri>map(it -> DatasetUri.parse(it.uri(), address.dialect()))
+                .toList();
     }
 
     private CommitTransaction transaction(Connection connection, String state) throws SQLException {

@@ -110,11 +110,6 @@ record ParentSinks(
         }
     }
 
-    /** Returns whether the run also writes a table to which the rows refer. */
-    boolean anyWritten() {
-        return references.stream().anyMatch(it -> parent(it).isPresent());
-    }
-
     private RuninkException orphans(Reference reference) {
         return JdbcError.VALUE_REFUSED.exception(
                 ("rows of %s violate the foreign key '%s', or refer to rows of '%s' that this run"

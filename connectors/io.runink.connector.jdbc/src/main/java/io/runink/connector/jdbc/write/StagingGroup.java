@@ -1,5 +1,6 @@
 package io.runink.connector.jdbc.write;
 
+import io.runink.api.error.Problem;
 import io.runink.api.run.RunReport.Changes;
 import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.server.ConnectionFactory;
@@ -16,6 +17,7 @@ import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.group.SinkGroup.Member;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ public final class StagingGroup implements SinkDialect {
 
     /** The needs that the writers leave to the check of their transaction, by run. */
     private final Map<String, DryRun> dryRuns = new ConcurrentHashMap<>();
+
+    private final List<Problem> warnings = new ArrayList<>();
 
     public StagingGroup(Dialect dialect) {
         this.dialect = dialect;
@@ -110,9 +114,14 @@ public final class StagingGroup implements SinkDialect {
                     .run(connection -> {
                         CommitTransaction transaction = new CommitTransaction(connection, tables);
                         transaction.check();
-                        transaction.dryRun(dryRuns, false);
+                        warnings.addAll(transaction.dryRun(dryRuns));
                     });
         }
+    }
+
+    @Override
+    public List<Problem> checkWarnings() {
+        return List.copyOf(warnings);
     }
 
     @Override

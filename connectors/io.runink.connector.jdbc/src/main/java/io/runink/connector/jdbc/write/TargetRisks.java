@@ -1,13 +1,14 @@
 package io.runink.connector.jdbc.write;
 
-import io.runink.api.error.Problem;
 import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ForeignKey;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.TableMetadata;
 import io.runink.connector.jdbc.server.TableMetadata.Reference;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions.DryRunChoice;
 import io.runink.relational.SinkOptions.Mode;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.Deletions;
 import io.runink.relational.commit.DryRun;
 import io.runink.relational.commit.DryRun.Scope;
@@ -24,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,30 +58,36 @@ record TargetRisks(DatasetUri target, Load load) {
             Map.of("tinyint", 8, "smallint", 16, "mediumint", 24, "int", 32, "integer", 32);
 
     /**
-     * Returns the dry run that the target needs. Warns if it can refuse rows but has none.
+     * Returns the dry run that the target needs.
      *
-     * @param grouped whether the dry run of another table may include this one
+     * @param elsewhere the tables of the server that other transactions of the run write
      */
     DryRun dryRun(
-            Connection connection, Deletions deletions, boolean grouped, Consumer<Problem> warnings)
+            Connection connection,
+            Deletions deletions,
+            DryRunChoice choice,
+            List<TableUri> elsewhere)
             throws SQLException {
         TriggerCode code = new TriggerCode(connection, target);
         List<String> triggers = code.read(events(deletions));
         rejectRenames(triggers);
-        boolean constrained = missesExpression(connection) || missesKey(connection);
+        if (choice == DryRunChoice.NEVER) {
+            return DryRun.of(target, Scope.NONE, choice, elsewhere);
+        }
         Optional<String> column =
                 load.plan().table().names().stream().filter(this::written).findFirst();
-        if (triggers.isEmpty() && (constrained || grouped) && column.isPresent()) {
+        if (triggers.isEmpty() && column.isPresent()) {
             code.probe(events(deletions), column.get());
         }
-        if (code.irreversible() && (constrained || code.signals())) {
-            String remedy =
-                    "GRANT TRIGGER on the table and on those that its triggers write, give them the"
-                            + " engine InnoDB, and let the user read the routines that are called";
-            warnings.accept(target.errors().irreversible(remedy));
+        Scope scope = code.scope();
+        if (scope == Scope.NONE && (missesExpression(connection) || missesKey(connection))) {
+            scope = Scope.TABLE;
         }
-        Scope own = constrained || !triggers.isEmpty() ? Scope.TABLE : Scope.NONE;
-        return new DryRun(code.usesTables() ? Scope.TRANSACTION : own, !code.irreversible());
+        DryRun need = DryRun.of(target, scope, choice, elsewhere);
+        String remedy =
+                "GRANT TRIGGER on the table and on those that its triggers write, give them the"
+                        + " engine InnoDB, and let the user read the routines that are called";
+        return code.irreversible() ? need.irreversible(remedy) : need;
     }
 
     /** Returns the events of the triggers that the commit can fire. */
@@ -167,11 +173,9 @@ record TargetRisks(DatasetUri target, Load load) {
     /**
      * Fails if an AUTO_INCREMENT column outside the contract cannot number the new rows.
      *
-     * @return the need, which is impossible if a dry run could take the commit's numbers
+     * @return the need, with an obstacle if a dry run could take the commit's numbers
      */
-    DryRun requireNumbers(
-            Connection connection, long rows, DryRun needed, Consumer<Problem> warnings)
-            throws SQLException {
+    DryRun requireNumbers(Connection connection, long rows, DryRun needed) throws SQLException {
         for (String column : load.table().names().stream().filter(load::numbered).toList()) {
             String type = load.table().column(column).type().toLowerCase(Locale.ROOT);
             Integer bits = BITS.get(type.split(" ", 2)[0]);
@@ -197,10 +201,7 @@ record TargetRisks(DatasetUri target, Load load) {
             if (left < inserted) {
                 throw target.errors().exhausted(column, widening(connection, column));
             }
-            if (needed.scope() != Scope.NONE) {
-                warnings.accept(target.errors().fewNumbers(column, widening(connection, column)));
-            }
-            return needed.unless(true);
+            return needed.scarce(column, widening(connection, column), true);
         }
         return needed;
     }

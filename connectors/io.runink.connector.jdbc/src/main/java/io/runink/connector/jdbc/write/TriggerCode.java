@@ -4,6 +4,7 @@ import io.runink.connector.jdbc.server.DatasetUri;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
+import io.runink.relational.commit.DryRun.Scope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -29,6 +30,13 @@ final class TriggerCode {
     private static final String ROUTINES =
             "SELECT routine_definition FROM information_schema.routines"
                     + " WHERE routine_schema = ? AND routine_name = ?";
+
+    private static final String TABLE_CACHE = "Table_open_cache";
+
+    /** In MySQL 9, a statement uses this cache if it writes a table that has any trigger. */
+    private static final String TRIGGER_CACHE = "Table_open_cache_triggers";
+
+    private static final Pattern SEQUENCE = Pattern.compile("(?i)\\b(next|last|set)val\\(");
 
     private static final Pattern TRIGGER_GRANT =
             Pattern.compile("GRANT (?:ALL PRIVILEGES|.*\\bTRIGGER\\b.*?) ON (.*?) TO ");
@@ -63,7 +71,6 @@ final class TriggerCode {
     private static final Pattern PROCEDURE = Pattern.compile("(?i)(?<![.`])\\bCALL\\b ?" + NAME);
     private static final Pattern FUNCTION = Pattern.compile(NAME + " ?\\(");
     private static final Pattern TABLES = Pattern.compile("(?i)\\bFROM\\b");
-    private static final Pattern SIGNAL = Pattern.compile("(?i)\\b(RE)?SIGNAL\\b");
 
     private record Name(String database, String name) {
         static Name of(MatchResult match, String database) {
@@ -77,8 +84,7 @@ final class TriggerCode {
     private final Set<Name> tables = new HashSet<>();
     private final Set<Name> routines = new HashSet<>();
     private boolean irreversible;
-    private boolean usesTables;
-    private boolean signals;
+    private Scope scope = Scope.NONE;
 
     TriggerCode(Connection connection, DatasetUri target) {
         this.connection = connection;
@@ -90,13 +96,13 @@ final class TriggerCode {
         return irreversible;
     }
 
-    boolean usesTables() {
-        return usesTables;
+    /** Returns what a dry run of the triggers depends on; {@code NONE} if none is known. */
+    Scope scope() {
+        return scope;
     }
 
-    /** Returns whether the code has a statement that raises an error. */
-    boolean signals() {
-        return signals;
+    private void reach(Scope other) {
+        scope = other.compareTo(scope) > 0 ? other : scope;
     }
 
     /** Examines the target's visible triggers for some events, and returns their statements. */
@@ -114,8 +120,7 @@ final class TriggerCode {
 
     /**
      * Examines the triggers that the user cannot see. A statement opens all tables of its triggers
-     * before it runs, so it has no lasting effect if it opens only the target. MySQL 9 counts one
-     * more table for any trigger.
+     * before it runs, so it has no lasting effect if it opens only the target.
      *
      * @param column a column that the user can update
      */
@@ -129,18 +134,33 @@ final class TriggerCode {
         Connections.run(connection, "SET foreign_key_checks = 0");
         try {
             long alone = openedTables("SELECT 1 FROM " + target.qualified());
+            long triggered = uses(TRIGGER_CACHE);
             for (String event : events) {
                 long others = openedTables(statement(event, column)) - alone;
                 if (others > 0 && !event.equals("INSERT")) {
                     others -= cascades(event, own);
                 }
                 irreversible |= others > 0;
+                if (others > 0 && onlyTriggersOpenTables(event)) {
+                    reach(Scope.READS);
+                }
             }
+            reach(uses(TRIGGER_CACHE) > triggered ? Scope.TABLE : Scope.NONE);
         } catch (SQLException e) {
             // EXPLAIN can need privileges that the commit does not, as for a view.
             irreversible = true;
         }
         Connections.run(connection, "SET foreign_key_checks = " + checks);
+    }
+
+    /** MariaDB also opens sequences, and tables that a cascade reaches but the user cannot see. */
+    private boolean onlyTriggersOpenTables(String event) throws SQLException {
+        if (!Connections.value(connection, "SELECT version()").contains("MariaDB")) {
+            return true;
+        }
+        String show = "SHOW CREATE TABLE " + target.qualified();
+        return event.equals("INSERT")
+                && !SEQUENCE.matcher(Connections.rows(connection, show).getFirst().get(1)).find();
     }
 
     /** MariaDB opens the tables that a foreign key changes, even if it checks no keys. */
@@ -166,15 +186,16 @@ final class TriggerCode {
     /** The first use of a table also opens tables of the catalog, so the second is counted. */
     private long openedTables(String statement) throws SQLException {
         Connections.run(connection, "EXPLAIN " + statement);
-        long before = openedTables();
+        long before = uses(TABLE_CACHE);
         Connections.run(connection, "EXPLAIN " + statement);
-        return openedTables() - before;
+        return uses(TABLE_CACHE) - before;
     }
 
-    private long openedTables() throws SQLException {
+    /** Returns the session's hits and misses in a cache; 0 if the server has no such cache. */
+    private long uses(String cache) throws SQLException {
         String show =
-                "SHOW SESSION STATUS WHERE variable_name"
-                        + " IN ('Table_open_cache_hits', 'Table_open_cache_misses')";
+                "SHOW SESSION STATUS WHERE variable_name IN ('%s_hits', '%1$s_misses')"
+                        .formatted(cache);
         return Connections.rows(connection, show).stream()
                 .mapToLong(it -> Long.parseLong(it.getLast()))
                 .sum();
@@ -194,8 +215,8 @@ final class TriggerCode {
         String code = TOKEN.matcher(body).replaceAll(TriggerCode::masked).replaceAll("\\s+", " ");
         // The catalog may omit a body, or the escapes in its strings.
         irreversible |= body.isEmpty() || code.contains("'");
-        usesTables |= TABLES.matcher(code).find();
-        signals |= SIGNAL.matcher(code).find();
+        boolean reads = TABLES.matcher(code).find() || CHANGED.matcher(code).find();
+        reach(reads || body.isEmpty() ? Scope.READS : Scope.TABLE);
         for (MatchResult table : find(INSERTED, code)) {
             followTable(Name.of(table, database));
         }
@@ -227,7 +248,7 @@ final class TriggerCode {
         if (!tables.add(table)) {
             return;
         }
-        usesTables = true;
+        reach(Scope.WRITES);
         irreversible |= rows(TRANSACTIONAL, table).isEmpty() || !seesTriggers(table);
         for (List<String> trigger : rows(TRIGGERS, table)) {
             follow(trigger.getLast(), table.database());

@@ -1,6 +1,7 @@
 package io.runink.connector.postgres.server;
 
 import io.runink.relational.Connections;
+import io.runink.relational.commit.DryRun.Scope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,10 +12,9 @@ import java.util.regex.Pattern;
  * what a function uses, so the names in its source are followed, in all schemas.
  *
  * @param irreversible whether it may have an effect that a rollback does not undo
- * @param usesTables whether it may read or write a table
- * @param raises whether it has a statement that raises an error
+ * @param scope what a dry run of the table depends on
  */
-public record TableCode(boolean irreversible, boolean usesTables, boolean raises) {
+public record TableCode(boolean irreversible, Scope scope) {
     /**
      * Each row is a written table or a piece of source. Of the foreign data wrappers, only
      * PostgreSQL's own is known to take part in a rollback. The trigger functions and random
@@ -78,11 +78,10 @@ public record TableCode(boolean irreversible, boolean usesTables, boolean raises
             Pattern.compile(
                     "(?i)\\b(setval|lo_export)\\s*\\(|\\bCOPY\\b[^;]*\\bTO (PROGRAM\\b|['%])");
 
-    private static final Pattern TABLES =
-            Pattern.compile("(?i)\\b((?<!DISTINCT )FROM|INSERT|UPDATE|EXECUTE)\\s");
+    private static final Pattern READS =
+            Pattern.compile("(?i)\\b((?<!DISTINCT )FROM|UPDATE|MERGE|EXECUTE)\\s");
 
-    private static final Pattern RAISES =
-            Pattern.compile("(?i)\\b(ASSERT|RAISE(?!\\s+(DEBUG|LOG|INFO|NOTICE|WARNING)))\\b");
+    private static final Pattern WRITES = Pattern.compile("(?i)\\bINSERT\\s");
 
     /**
      * Reads the code of a table.
@@ -94,10 +93,10 @@ public record TableCode(boolean irreversible, boolean usesTables, boolean raises
         List<List<String>> rows =
                 Connections.rows(connection, SOURCES, table, String.valueOf(events), NAME, NAME);
         List<String> sources = rows.stream().map(List::getFirst).toList();
+        Scope unread = sources.stream().anyMatch(WRITES.asPredicate()) ? Scope.WRITES : Scope.TABLE;
         return new TableCode(
                 rows.stream().anyMatch(it -> it.getLast().equals("t"))
                         || sources.stream().anyMatch(IRREVERSIBLE.asPredicate()),
-                sources.stream().anyMatch(TABLES.asPredicate()),
-                sources.stream().anyMatch(RAISES.asPredicate()));
+                sources.stream().anyMatch(READS.asPredicate()) ? Scope.READS : unread);
     }
 }

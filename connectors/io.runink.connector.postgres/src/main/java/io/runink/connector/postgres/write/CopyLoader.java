@@ -13,8 +13,10 @@ import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions;
+import io.runink.relational.SinkOptions.DryRunChoice;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.Batch;
 import io.runink.relational.commit.Deletions;
 import io.runink.relational.commit.DryRun;
@@ -27,7 +29,6 @@ import io.runink.relational.table.TargetTable;
 import io.runink.relational.table.TargetTable.Trait;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.TwoPhaseWriter.Coverage;
-import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import io.runink.spi.connector.TwoPhaseWriter.Review;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -197,35 +198,39 @@ final class CopyLoader implements SinkDialect.Loader {
      */
     private void conclude(Connection connection, String state, long count, Deletions deletions)
             throws SQLException {
-        DryRun needed = DryRun.NONE;
+        DryRun need = DryRun.none(staging.target());
         if (load.plan().table().exists()) {
-            needed =
+            need =
                     new TargetRisks(staging, load, deletions)
-                            .dryRun(connection, references, sink::warn);
-            needed =
+                            .dryRun(
+                                    connection,
+                                    references,
+                                    DryRunChoice.of(sink.context()),
+                                    elsewhere());
+            need =
                     Sequences.Generated.find(connection, staging, load, count)
-                            .require(connection, needed, sink::warn);
-            if (sink.others().stream().anyMatch(this::commitsSeparately)) {
-                needed = needed.withoutOtherRows();
-            }
+                            .require(connection, need, sink::warn);
         }
         Transactions.commitDurably(connection);
         String table = staging.target().sql();
-        companions.dryRuns.put(table, needed);
-        if (!companions.contains(table) && needed.scope() != DryRun.Scope.NONE) {
+        companions.dryRuns.put(table, need);
+        if (!companions.contains(table) && need.needed()) {
             new TableTransaction(connection, List.of(new TableCommit(sink.context(), state)))
-                    .dryRun(companions.dryRuns, sink.others());
+                    .dryRun(companions.dryRuns)
+                    .forEach(sink::warn);
         }
     }
 
-    /** Returns whether another transaction of the run writes to the same database. */
-    private boolean commitsSeparately(OtherSink other) {
+    /** Returns the tables of the database that other transactions of the run write. */
+    private List<TableUri> elsewhere() {
         DatasetUri target = staging.target();
-        if (other.unchanged() || !other.uri().startsWith(target.server().scheme() + ":")) {
-            return false;
-        }
-        DatasetUri address = DatasetUri.parse(other.uri());
-        return address.sameDatabase(target) && !companions.contains(address.sql());
+        return sink.others().stream()
+                .filter(it -> !it.unchanged())
+                .filter(it -> it.uri().startsWith(target.server().scheme() + ":"))
+                .map(it -> DatasetUri.parse(it.uri()))
+                .filter(it -> it.sameDatabase(target) && !companions.contains(it.sql()))
+                .map(TableUri.class::cast)
+                .toList();
     }
 
     private PreparedCommit state(long count) {

@@ -160,12 +160,6 @@ record ForeignKeys(
         return !keys.stream().allMatch(Key::visible);
     }
 
-    /** Returns whether a constraint is a key to a table that the run also writes. */
-    boolean dependsOnRun(String constraint) {
-        return keys.stream()
-                .anyMatch(it -> it.name().equals(constraint) && !it.writers().isEmpty());
-    }
-
     /**
      * Returns the checks for the next batch. Keys whose parent still receives rows are deferred.
      */

@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /** The sinks of a slice. Those with the same login share connections and one transaction. */
 public final class GroupCommit implements SinkDialect {
     private final ConnectionPool pool = new ConnectionPool();
     private final Map<Object, Companions> companions = new ConcurrentHashMap<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
     private record Staged(String uri, Optional<String> prepared) implements OtherSink {}
 
@@ -90,20 +90,24 @@ public final class GroupCommit implements SinkDialect {
         for (List<Member> some : partition(members, Login::identity)) {
             Object login = login(some.getFirst().context()).identity();
             Map<String, DryRun> needs = companions.getOrDefault(login, new Companions()).dryRuns;
-            List<OtherSink> others = staged(members.stream().filter(it -> !some.contains(it)));
             with(
                     some,
                     connection -> {
                         TableTransaction transaction = transaction(connection, some);
-                        transaction.checkKeys(staged(some.stream()));
-                        transaction.dryRun(needs, others);
+                        transaction.checkKeys(staged(some));
+                        warnings.addAll(transaction.dryRun(needs));
                     });
         }
     }
 
-    private static List<OtherSink> staged(Stream<Member> members) {
-        return members.<OtherSink>map(
-                        it -> new Staged(it.context().uri(), Optional.of(it.prepared())))
+    @Override
+    public List<Problem> checkWarnings() {
+        return List.copyOf(warnings);
+    }
+
+    private static List<OtherSink> staged(List<Member> members) {
+        return members.stream()
+                .<OtherSink>map(it -> new Staged(it.context().uri(), Optional.of(it.prepared())))
                 .toList();
     }
 

@@ -8,7 +8,6 @@ import io.runink.relational.SinkErrors;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.TableUri;
 import io.runink.relational.commit.DryRun;
-import io.runink.relational.commit.DryRun.Scope;
 import io.runink.relational.commit.Load;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -156,26 +155,26 @@ record Sequences(StagingTable staging, List<Sequence> all) {
         /**
          * Fails if the commit could not number its new rows.
          *
-         * @return the need, which is impossible if a dry run could take the commit's numbers
+         * @return the need, with an obstacle if a dry run could take the commit's numbers
          */
         DryRun require(Connection connection, DryRun needed, Consumer<Problem> warnings)
                 throws SQLException {
-            boolean scarce = false;
+            DryRun result = needed;
             for (Sequence it : sequences) {
                 Obstacle twice = obstacleOfCommits(connection, it, 2);
                 if (twice == Obstacle.NONE) {
                     continue;
                 }
-                scarce = true;
+                result = result.scarce(it.column(), remedy(it, twice), it.visible());
                 if (it.visible() || twice == Obstacle.FORBIDDEN) {
                     reject(it, obstacleOfCommits(connection, it, 1));
                 }
-                if (needed.scope() != Scope.NONE || !it.visible()) {
+                if (!it.visible() && !needed.needed()) {
                     SinkErrors errors = load.staging().target().errors();
                     warnings.accept(errors.fewNumbers(it.column(), remedy(it, twice)));
                 }
             }
-            return needed.unless(scarce);
+            return result;
         }
 
         private Obstacle obstacleOfCommits(Connection connection, Sequence it, int commits)

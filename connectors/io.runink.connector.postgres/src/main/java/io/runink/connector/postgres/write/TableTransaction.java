@@ -1,5 +1,6 @@
 package io.runink.connector.postgres.write;
 
+import io.runink.api.error.Problem;
 import io.runink.connector.postgres.server.PostgresError;
 import io.runink.connector.postgres.server.ServerFailures;
 import io.runink.connector.postgres.server.Sql;
@@ -7,9 +8,10 @@ import io.runink.connector.postgres.server.Transactions;
 import io.runink.relational.Connections;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.CommitSequence;
 import io.runink.relational.commit.DryRun;
-import io.runink.relational.commit.DryRun.Scope;
+import io.runink.relational.commit.DryRun.Obstacle;
 import io.runink.relational.commit.StagedTable.Phase;
 import io.runink.relational.group.TableOrder;
 import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 
@@ -28,7 +31,8 @@ final class TableTransaction extends CommitSequence<TableCommit> {
     /** The foreign keys of the database. The key of a partition also counts for its root table. */
     private static final String KEYS =
             """
-            SELECT DISTINCT cn.nspname, c.relname, pn.nspname, p.relname, c.oid <> k.conrelid
+            SELECT DISTINCT cn.nspname, c.relname, pn.nspname, p.relname, c.oid <> k.conrelid,
+              k.conname
             FROM pg_constraint k,
               unnest(ARRAY[k.conrelid, pg_partition_root(k.conrelid)::oid]) child,
               unnest(ARRAY[k.confrelid, pg_partition_root(k.confrelid)::oid]) parent,
@@ -105,41 +109,37 @@ final class TableTransaction extends CommitSequence<TableCommit> {
      * Moves the rows of the tables that need it, and rolls that back.
      *
      * @param needs what the writers have found, by the quoted name of the table
-     * @param others the sinks of the run that are committed in other transactions
+     * @return the warnings about dry runs that were omitted or ended early
      */
-    void dryRun(Map<String, DryRun> needs, List<OtherSink> others) throws SQLException {
+    List<Problem> dryRun(Map<String, DryRun> needs) throws SQLException {
         Set<TableCommit> linked = new HashSet<>(parents.keySet());
         parents.values().forEach(linked::addAll);
-        DryRun.run(
-                tables,
-                table -> {
-                    DryRun own = needs.getOrDefault(table.address().sql(), DryRun.NONE);
-                    return own.scope() == Scope.NONE && related.contains(table)
-                            ? new DryRun(Scope.TABLE, own.possible())
-                            : own;
-                },
-                linked::contains,
-                some -> new TableTransaction(connection, some).moveAndRollBack(others));
+        List<Problem> warnings =
+                DryRun.run(
+                        tables,
+                        it ->
+                                needs.getOrDefault(it.address().sql(), DryRun.none(it.address()))
+                                        .requiredIf(related.contains(it)),
+                        linked::contains,
+                        (some, absent) ->
+                                new TableTransaction(connection, some).moveAndRollBack(absent));
         connection.rollback();
+        return warnings;
     }
 
-    private void moveAndRollBack(List<OtherSink> others) throws SQLException {
+    private Optional<Obstacle> moveAndRollBack(List<TableUri> absent) throws SQLException {
         try {
             moveProvisionally();
             Connections.run(connection, "SET CONSTRAINTS ALL IMMEDIATE");
-            connection.rollback();
-            begin();
+            return Optional.empty();
         } catch (SQLException e) {
             if (!FOREIGN_KEY_VIOLATION.equals(e.getSQLState())) {
                 throw failure(e);
             }
             connection.rollback();
             begin();
-            // The rows that another transaction will commit first are not in their table yet.
-            for (TableCommit table : tables) {
-                if (table.keys(connection, others).dependsOnRun(ServerFailures.constraint(e))) {
-                    return;
-                }
+            if (connects(ServerFailures.constraint(e), absent)) {
+                return Optional.of(Obstacle.OTHER_ROWS);
             }
             if (tables.size() == 1) {
                 throw failure(e);
@@ -149,7 +149,19 @@ final class TableTransaction extends CommitSequence<TableCommit> {
                     "together, the rows of the run violate the foreign key '%s' in database '%s'"
                             .formatted(ServerFailures.constraint(e), database),
                     "correct the rows that refer to a missing or rejected row, and run again");
+        } finally {
+            Connections.rollBackIfOpen(connection);
         }
+    }
+
+    /** Returns whether a foreign key of this name leads from or to one of some tables. */
+    private boolean connects(String constraint, List<TableUri> some) throws SQLException {
+        Set<String> names = Set.copyOf(some.stream().map(TableUri::sql).toList());
+        return Connections.rows(connection, KEYS).stream()
+                .filter(it -> it.getLast().equals(constraint))
+                .anyMatch(it ->
+                        names.contains(Sql.name(it.get(0), it.get(1)))
+                                || names.contains(Sql.name(it.get(2), it.get(3))));
     }
 
     @Override

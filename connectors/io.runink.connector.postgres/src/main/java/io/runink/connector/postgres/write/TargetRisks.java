@@ -1,19 +1,22 @@
 package io.runink.connector.postgres.write;
 
-import io.runink.api.error.Problem;
+import io.runink.connector.postgres.server.GeneratedColumns;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.connector.postgres.server.TableCode;
 import io.runink.relational.Connections;
+import io.runink.relational.SinkOptions.DryRunChoice;
 import io.runink.relational.SinkOptions.Mode;
+import io.runink.relational.TableUri;
 import io.runink.relational.commit.Deletions;
 import io.runink.relational.commit.DryRun;
 import io.runink.relational.commit.DryRun.Scope;
 import io.runink.relational.commit.Load;
+import io.runink.relational.table.SchemaPlan;
 import io.runink.relational.table.TableOptions;
+import io.runink.relational.table.TargetTable.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Finds what may make a target refuse rows that its staging table has accepted. */
@@ -52,7 +55,12 @@ record TargetRisks(StagingTable staging, Load load, Deletions deletions) {
                 SELECT oid FROM pg_constraint WHERE conrelid IN (SELECT oid FROM tree) UNION ALL
                 SELECT oid FROM pg_constraint WHERE contypid IN (SELECT atttypid FROM col))
             UNION ALL SELECT FROM run WHERE row_security_active(target)
-            UNION ALL SELECT FROM run, tree
+            """;
+
+    /** The staging table lacks the bounds of the partitions if it has dropped one of their keys. */
+    private static final String UNSTAGED_PARTITION_KEY =
+            """
+            SELECT FROM run, tree
             WHERE (relkind = 'p' OR relispartition) AND NOT EXISTS (
                     SELECT FROM pg_constraint WHERE conrelid = staging AND conname = '%s')
             """
@@ -67,10 +75,12 @@ record TargetRisks(StagingTable staging, Load load, Deletions deletions) {
     private static final String COLUMNS =
             """
             SELECT FROM run, col c LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
-            WHERE attgenerated <> '' OR (attidentity = 'a' AND updated)
+            WHERE attgenerated <> '' AND (SELECT count(*) FROM tree) > 1
+                OR attidentity = 'a' AND updated
                 OR attnotnull AND attname IN (
                     SELECT attname FROM col WHERE attrelid = target AND NOT attnotnull)
-                OR NOT staged AND ((SELECT typtype FROM pg_type WHERE oid = atttypid) = 'd'
+                OR NOT staged AND attgenerated = '' AND (
+                    (SELECT typtype FROM pg_type WHERE oid = atttypid) = 'd'
                     OR pg_get_expr(adbin, adrelid) !~ ('^(%s|true|false|[0-9.]+'
                         || '|(now|\\w+_timestamp)\\(\\)|CURRENT_(DATE|TIMESTAMP(\\(\\d\\))?)'
                         || CASE WHEN attnotnull THEN '' ELSE '|NULL::[\\w (),]+' END
@@ -136,31 +146,51 @@ record TargetRisks(StagingTable staging, Load load, Deletions deletions) {
     private static final String CONSTRAINTS =
             String.join(" UNION ALL ", CHECKS, COLUMNS, INDEXES, FOREIGN_KEYS);
 
-    /** Returns the dry run that the target needs. Warns if it can refuse rows but has none. */
-    DryRun dryRun(Connection connection, ForeignKeys references, Consumer<Problem> warnings)
+    /**
+     * Returns the dry run that the target needs.
+     *
+     * @param elsewhere the tables of the database that other transactions of the run write
+     */
+    DryRun dryRun(
+            Connection connection,
+            ForeignKeys references,
+            DryRunChoice choice,
+            List<TableUri> elsewhere)
             throws SQLException {
         // The planner overestimates the recursive query, and would compile it for longer than it
         // runs.
         Connections.run(connection, "SET LOCAL jit = off");
-        String select = "SELECT EXISTS (%s), EXISTS (%s)".formatted(CONSTRAINTS, PROGRAMS);
+        String select =
+                "SELECT EXISTS (%s), EXISTS (%s UNION ALL %s)"
+                        .formatted(UNSTAGED_PARTITION_KEY, CONSTRAINTS, PROGRAMS);
         List<String> found = Connections.rows(connection, tables() + select).getFirst();
-        boolean constrained =
-                found.getFirst().equals("t")
-                        || references.anyHidden()
-                        || load.table().keys().stream().anyMatch(load::misses)
-                        || missesReference(connection)
-                        || hasLongIndexEntry(connection);
-        if (!constrained && found.getLast().equals("f")) {
-            return DryRun.NONE;
+        boolean required = found.getFirst().equals("t") || references.anyHidden();
+        boolean risky =
+                choice == DryRunChoice.AUTO
+                        && (found.getLast().equals("t")
+                                || load.table().keys().stream().anyMatch(load::misses)
+                                || missesReference(connection)
+                                || hasLongIndexEntry(connection)
+                                || missesGeneratedValue(connection));
+        if (!required && !risky && choice != DryRunChoice.ALWAYS) {
+            return DryRun.of(staging.target(), Scope.NONE, choice, elsewhere);
         }
         TableCode code = TableCode.of(connection, staging.target().sql(), events());
-        if (code.irreversible() && (constrained || code.raises())) {
-            String remedy =
-                    "move such effects, as of dblink, out of the table's triggers and functions";
-            warnings.accept(staging.target().errors().irreversible(remedy));
+        DryRun need =
+                DryRun.of(staging.target(), code.scope(), choice, elsewhere).requiredIf(required);
+        return code.irreversible()
+                ? need.irreversible("move such effects, as of dblink, out of the table's code")
+                : need;
+    }
+
+    private boolean missesGeneratedValue(Connection connection) throws SQLException {
+        if (load.table().names().stream().noneMatch(it -> load.table().has(it, Trait.COMPUTED))) {
+            return false;
         }
-        return new DryRun(
-                code.usesTables() ? Scope.TRANSACTION : Scope.TABLE, !code.irreversible());
+        // The expressions have the present names and types of the columns.
+        SchemaPlan schema = load.plan().schema();
+        return schema.changes().size() > schema.added().size()
+                || !GeneratedColumns.accept(connection, staging.target().sql(), staging.sql());
     }
 
     private boolean missesReference(Connection connection) throws SQLException {

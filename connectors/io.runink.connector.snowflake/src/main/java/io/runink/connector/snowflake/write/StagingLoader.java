@@ -11,6 +11,7 @@ import io.runink.connector.snowflake.server.SnowflakeUri;
 import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.relational.ContractTypes;
+import io.runink.relational.SinkOptions.DryRunChoice;
 import io.runink.relational.SinkOptions.Mode;
 import io.runink.relational.SqlError;
 import io.runink.relational.commit.Batch;
@@ -175,7 +176,10 @@ final class StagingLoader implements SinkDialect.Loader {
 
     /** Runs the commit's statements and rolls them back, if the target may refuse the rows. */
     private void dryRun(Connection connection, String state) throws SQLException {
-        if (load.plan().table().exists() && mayRefuseRows(connection)) {
+        DryRunChoice choice = DryRunChoice.of(sink.context());
+        if (load.plan().table().exists()
+                && choice != DryRunChoice.NEVER
+                && (choice == DryRunChoice.ALWAYS || mayRefuseRows(connection))) {
             TableCommit table = new TableCommit(sink.context(), staging, Prepared.parse(state));
             new SnowflakeSinks.Transaction(connection, table).dryRun();
         }
