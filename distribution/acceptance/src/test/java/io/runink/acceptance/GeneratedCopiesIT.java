@@ -103,6 +103,11 @@ final class GeneratedCopiesIT {
                         yield {"id": 1, "city": "Bern", "opened": date(2026, 1, 31)}
                         yield {"id": 2, "city": "Oslo", "opened": date(2026, 2, 1)}
                     state["done"] = True
+
+                def versions(state):
+                    if not state:
+                        yield {"id": 1, "city": "Basel", "opened": date(2026, 1, 30)}
+                    yield from rows(state)
                 """);
         runi.write(
                 "taps/shop.sh",
@@ -138,7 +143,7 @@ final class GeneratedCopiesIT {
     }
 
     /** Runs a generated scenario, and deletes it, because every preview would compile it. */
-    private static JsonNode complete(String scenario, int runs) throws Exception {
+    private static List<JsonNode> complete(String scenario, int runs) throws Exception {
         List<JsonNode> reports = new ArrayList<>();
         for (int run = 0; run < runs; run++) {
             reports.add(runi.run("run", "--scenario", scenario, "--json").exits(0).json());
@@ -146,7 +151,7 @@ final class GeneratedCopiesIT {
             assertThat(reports.getLast().path("warnings")).isEmpty();
         }
         Files.delete(runi.folder().resolve(scenario));
-        return reports.getFirst();
+        return reports;
     }
 
     /** Generates a copy and runs it, and returns the result of {@code runi new}. */
@@ -191,6 +196,16 @@ final class GeneratedCopiesIT {
                 .containsPattern("2 +Oslo");
     }
 
+    /** Reads the current rows of a table directly, which is cheaper than a preview. */
+    private static List<String> stored(String table) throws Exception {
+        String name = table.substring(table.lastIndexOf('/') + 1);
+        String select = "SELECT id, city, opened FROM " + name + " t";
+        return table.startsWith("postgres")
+                ? PostgresServer.shared()
+                        .query(select + " WHERE to_jsonb(t) ->> 'valid_to' IS NULL ORDER BY 1")
+                : MariadbServer.shared().query(select + " ORDER BY 1");
+    }
+
     /** The first sources have no catalog, or one that lists no columns. */
     static List<String> sources() {
         Stream<String> some = Stream.of(SOURCES.get(0), SOURCES.get(1), SOURCES.get(4));
@@ -213,7 +228,8 @@ final class GeneratedCopiesIT {
         JsonNode contract = on(source, "discover", "--contract", "--json").exits(0).json();
         Files.delete(runi.folder().resolve(contract.at("/created/0").asText()));
         JsonNode created = on(source, "new", "--json").exits(0).json().at("/pipelines/0/created");
-        assertThat(complete(created.get(1).asText(), 1).at("/rows/written").asLong()).isEqualTo(2);
+        JsonNode report = complete(created.get(1).asText(), 1).getFirst();
+        assertThat(report.at("/rows/written").asLong()).isEqualTo(2);
         Files.delete(runi.folder().resolve(created.get(0).asText()));
     }
 
@@ -233,27 +249,23 @@ final class GeneratedCopiesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "0, postgres://{pg}/copies.NAME, --to-option=key=id",
-        "0, postgres://{pg}/copies.NAME, --to-option=key=id --history",
-        "1, mariadb://{maria}/NAME, --incremental"
+        "0, postgres://{pg}/copies.NAME, --to-option=key=id, 3",
+        "0, postgres://{pg}/copies.NAME, --to-option=key=id --history, 3",
+        "1, mariadb://{maria}/NAME, --incremental, 2"
     })
-    void theCopyOfAProgramKeepsTheRowsOfEarlierRuns(int program, String sink, String options)
-            throws Exception {
+    void theCopyOfAProgramKeepsTheLastRowOfEachKeyAndTheRowsOfEarlierRuns(
+            int program, String sink, String options, int read) throws Exception {
         String name = "generated" + ++names;
         String[] words = {"new", "--to", sink.replace("NAME", name), "--name", name, "--json"};
-        JsonNode generated = on(PROGRAMS.get(program) + " " + options, words).exits(0).json();
-        String scenario = generated.path("scenario").asText();
-        for (int rows : new int[] {2, 0}) {
-            JsonNode report = runi.run("run", "--scenario", scenario, "--json").exits(0).json();
-            assertThat(report.at("/rows/read").asInt()).isEqualTo(rows);
-        }
-        Files.delete(runi.folder().resolve(scenario));
+        String source = PROGRAMS.get(program).replace(":rows", ":versions");
+        JsonNode generated = on(source + " " + options, words).exits(0).json();
 
-        String table = target(generated);
-        assertHasTheRows(table);
-        assertThat(on(table, "head", "--json").exits(0).json().path("rows"))
-                .hasSize(2)
-                .noneMatch(it -> it.hasNonNull("valid_to"));
+        assertThat(complete(generated.path("scenario").asText(), 2))
+                .extracting(it -> it.at("/rows/read").asInt())
+                .containsExactly(read, 0);
+
+        assertThat(stored(target(generated)))
+                .containsExactly("1|Bern|2026-01-31", "2|Oslo|2026-02-01");
     }
 
     static List<String> tables() {
@@ -362,7 +374,8 @@ final class GeneratedCopiesIT {
 
         assertThat(copy("kinds.parquet", "out/NAME.parquet").path("doubts").toString())
                 .contains(changes)
-                .contains("'coarse' from TIMESTAMP(NANOS) to timestamp with a zone, with only six");
+                .contains("'coarse' from TIMESTAMP(NANOS) to timestamp with a zone, with only six")
+                .contains("To keep all digits of a time, declare its column as a string");
         JsonNode contract = on("kinds.parquet", "discover", "--contract", "--json").exits(0).json();
         assertThat(contract.path("doubts").toString())
                 .contains(changes)
@@ -461,7 +474,8 @@ final class GeneratedCopiesIT {
     @Test
     void theFirstErrorForAnUnencryptedUrlHasAllOfTheRemedy() throws Exception {
         systems.site.lines("/rates.csv").write(ROWS.getBytes(UTF_8));
-        TestHerd herd = TestHerd.in(Files.createDirectory(folder.resolve("plain"))).apply();
+        Path workspace = Files.createDirectory(folder.resolve("plain"));
+        TestHerd herd = TestHerd.in(workspace).inThreads().apply();
         String url = "http://" + systems.site.host() + "/rates.csv";
 
         Matcher remedy =

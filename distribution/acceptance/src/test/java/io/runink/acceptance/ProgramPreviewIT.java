@@ -6,8 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,11 +20,13 @@ final class ProgramPreviewIT {
 
     private static final String ITEMS = "python://sources/items.py:rows";
 
-    private final TestHerd herd;
-    private final Runi runi;
+    private static TestHerd herd;
+    private static Runi runi;
 
-    ProgramPreviewIT(@TempDir Path temporary) throws IOException {
-        herd = TestHerd.in(temporary).grant("commands", "python3", "sh").apply();
+    /** The tests share one herd and its slices. Only those about the sandbox use processes. */
+    @BeforeAll
+    static void createHerd(@TempDir Path temporary) throws IOException {
+        herd = TestHerd.in(temporary);
         runi = herd.runi();
         runi.write(
                 "sources/items.py",
@@ -32,7 +38,21 @@ final class ProgramPreviewIT {
                         yield {"id": it, "word": f"word-{it}"}
                     state["next"] = END
                 """);
+    }
+
+    /** Removes the generated files, because every preview would compile them. */
+    @BeforeEach
+    void reset() throws IOException {
+        herd.grant("commands", "python3", "sh");
         end(2);
+        for (String name : List.of("features", "contracts", "runtimes")) {
+            Path directory = Files.createDirectories(runi.folder().resolve(name));
+            try (Stream<Path> files = Files.list(directory)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private void end(int rows) throws IOException {
@@ -49,6 +69,7 @@ final class ProgramPreviewIT {
 
     @Test
     void previewsIgnoreTheBookmarkAndAGeneratedScenarioKeepsEarlierRows() throws IOException {
+        herd.inThreads().apply();
         assertThat(count(ITEMS)).isEqualTo("2");
         assertThat(herd.run("new", ITEMS, "--option", "most=1h").exits(0).out())
                 .contains("--option full=true");
@@ -61,7 +82,8 @@ final class ProgramPreviewIT {
     }
 
     @Test
-    void aFullLoadReplacesItsCopy() {
+    void aFullLoadReplacesItsCopy() throws IOException {
+        herd.inThreads().apply();
         JsonNode generated =
                 herd.run("new", ITEMS, "--option", "full=true", "--to", "out/all.csv", "--json")
                         .exits(0)
@@ -75,6 +97,7 @@ final class ProgramPreviewIT {
 
     @Test
     void aProgramIsStoppedAfterTheRequestedRows() throws IOException {
+        herd.inProcesses().apply();
         runi.write(
                 "endless.py",
                 """
@@ -97,25 +120,27 @@ final class ProgramPreviewIT {
 
     @Test
     void aTapReceivesItsConfigurationAndSecret() throws IOException {
+        herd.inProcesses().apply();
         herd.secret("shop", "token-of-the-shop");
         runi.write("taps/shop.json", "{\"token\": \"{secret:shop}\"}");
         runi.write(
                 "taps/shop.sh",
                 """
-                echo '{"type":"RECORD","stream":"items","record":{"size":'$(wc -c <"$2")'}}'
+                echo '{"type":"RECORD","stream":"sizes","record":{"size":'$(wc -c <"$2")'}}'
                 """);
         String[] tap =
-                ("singer://shop/items --secret shop --option run=sh --option run=taps/shop.sh"
+                ("singer://shop/sizes --secret shop --option run=sh --option run=taps/shop.sh"
                                 + " --option config=taps/shop.json --option select=none")
                         .split(" ", -1);
 
         assertThat(herd.run(Trade.concat(tap, "head")).exits(0).out()).contains("30");
         herd.run(Trade.concat(tap, "new")).exits(0);
-        assertThat(herd.complete("features/items.dsl").at("/rows/written").asLong()).isEqualTo(1);
+        assertThat(herd.complete("features/sizes.dsl").at("/rows/written").asLong()).isEqualTo(1);
     }
 
     @Test
     void aPreviewNeedsTheGrantsAndLocksOfAScenario() throws IOException {
+        herd.inProcesses().apply();
         assertThat(herd.run("head", ITEMS, "--option", "hosts=127.0.0.1:1").exits(4).err())
                 .contains("127.0.0.1:1");
         runi.write("runtimes/taps.txt", "relay\n");
@@ -131,6 +156,7 @@ final class ProgramPreviewIT {
 
     @Test
     void aProgramReceivesItsFilesAndItsFailureNamesItsLog() throws IOException {
+        herd.inProcesses().apply();
         runi.write("note.txt", "noted");
         runi.write("note.py", "def rows():\n    yield {'note': open('note.txt').read()}\n");
         String uri = "python://note.py:rows";
@@ -147,6 +173,7 @@ final class ProgramPreviewIT {
 
     @Test
     void theColumnsThatAScenarioMarksAsPersonalAreHidden() throws IOException {
+        herd.inThreads().apply();
         runi.write("people.py", "def rows():\n    yield {'id': 1, 'email': 'ada@example.com'}\n");
         String uri = "python://people.py:rows";
         herd.run("new", uri).exits(0);

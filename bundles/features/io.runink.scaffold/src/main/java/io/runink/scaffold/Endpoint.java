@@ -5,9 +5,9 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
 import io.runink.api.plugin.Plugins;
+import io.runink.api.scheme.ConnectorTrait;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
-import io.runink.api.table.PostgresTypes;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.DatasetLocation;
 import io.runink.servicekit.context.ServiceContext;
@@ -106,10 +106,9 @@ record Endpoint(
         return address instanceof ResolvedDataset.InFile || connector.storage(direction);
     }
 
-    /** Returns whether its system has PostgreSQL's types, which its sinks can then declare. */
+    /** Returns whether its system has PostgreSQL's types and system columns. */
     boolean hasPostgresTypes() {
-        return connector.sinkOptions().stream()
-                .anyMatch(it -> it.name().equals(PostgresTypes.OPTION));
+        return traits().has(ConnectorTrait.POSTGRES_CLIENTS);
     }
 
     /** Returns whether it is a database that has no schemas, as in the MySQL family. */

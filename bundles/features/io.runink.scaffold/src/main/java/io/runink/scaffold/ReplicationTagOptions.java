@@ -69,7 +69,7 @@ record ReplicationTagOptions(
         if (request.incremental()) {
             throw usage("--changes and --incremental exclude each other", "omit --incremental");
         }
-        // No declaration says that a sink applies changes. Those of change-log connectors do.
+        // No trait says that a sink applies changes. Those of change-log connectors do.
         if (!target.connector().capturesChanges() || !modes().contains("merge")) {
             throw usage(
                     "connector '" + target.address().scheme() + "' cannot apply captured changes",
@@ -146,6 +146,7 @@ record ReplicationTagOptions(
         boolean utc = source.options().getOrDefault("zone", List.of("UTC")).contains("UTC");
         if (!source.hasPostgresTypes()
                 || !target.hasPostgresTypes()
+                || !target.supports(PostgresTypes.OPTION)
                 || target.options().containsKey(PostgresTypes.OPTION)
                 || field.masking() != null
                 || (column.local() && !utc)) {
@@ -227,8 +228,13 @@ record ReplicationTagOptions(
         if (!wanted.isEmpty()) {
             return wanted.getFirst();
         }
-        if (keyed) {
-            wanted.add(request.history() ? "history" : "merge");
+        if (keyed && request.history()) {
+            wanted.add("history");
+        } else if (keyed) {
+            if (missesDeletions(partial) && !target.options().containsKey("deleted")) {
+                wanted.add("upsert");
+            }
+            wanted.add("merge");
         }
         if (!partial && !target.options().containsKey("partition")) {
             wanted.add("replace");
@@ -240,8 +246,13 @@ record ReplicationTagOptions(
         return wanted.stream().filter(modes()::contains).findFirst().orElse("");
     }
 
+    /** Returns whether no run can see that a row was deleted. A change log names such rows. */
+    boolean missesDeletions(boolean partial) {
+        return partial && !request.changes();
+    }
+
     /** Returns the options of a sink. The source's password is never sent to another server. */
-    Map<String, List<String>> sinkOptions(String uri, String mode) {
+    Map<String, List<String>> sinkOptions(String uri, String mode, boolean partial) {
         Map<String, List<String>> options = new TreeMap<>();
         if (source.sameServer(target) && !target.location().uri().contains("{")) {
             options.putAll(source.options());
@@ -260,6 +271,9 @@ record ReplicationTagOptions(
         }
         if (!mode.equals("merge") && !mode.equals("history")) {
             options.keySet().removeAll(Set.of("deleted", "most-deleted"));
+        } else if (missesDeletions(partial) && target.supports("most-deleted")) {
+            // Otherwise every run would warn that it deletes nothing.
+            options.putIfAbsent("most-deleted", List.of("0"));
         }
         return inScenario(target, options);
     }

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.plugin.ConnectorDescriptor;
+import io.runink.api.scheme.DatasetKind;
 import io.runink.api.table.PostgresTypes;
 import io.runink.scaffold.SourceTables.Table;
 import io.runink.scaffold.TargetColumns.Renamed;
@@ -30,6 +31,8 @@ final class ReplicationTags {
 
     /** A scenario's limit on the elements of a list. */
     private static final int LIST_MAX = 256;
+
+    private static final Set<String> KEYED = Set.of("upsert", "merge", "history");
 
     private final ReplicationTagOptions options;
     private final TargetUris uris;
@@ -68,7 +71,7 @@ final class ReplicationTags {
                 Endpoint.resumes(options.source().connector(), options.source().traits(), read);
         String mode = options.mode(!key.isEmpty(), partial);
         String uri = uris.of(name, mode.equals("append"));
-        Map<String, List<String>> written = options.sinkOptions(uri, mode);
+        Map<String, List<String>> written = options.sinkOptions(uri, mode, partial);
         Map<String, Renamed> renamed =
                 options.creation().isEmpty()
                         ? Map.of()
@@ -77,7 +80,13 @@ final class ReplicationTags {
 
         read.putAll(Map.of("contract", List.of(contract.name()), "name", List.of(node)));
         tag(ScenarioTags.dataset("source", table.uri(), read));
-        written.put("from", List.of(rename(node, mask(node, contract), renamed)));
+        // The step would count rows without a key as duplicates, instead of rejecting them.
+        boolean latest =
+                repeatsKeys(mode, partial)
+                        && !key.isEmpty()
+                        && key.stream().allMatch(contract::required);
+        String rows = latest ? latest(node, key) : node;
+        written.put("from", List.of(rename(node, mask(node, rows, contract), renamed)));
         written.put("name", List.of(node(node + "-copy")));
         List<String> personal = ScenarioTags.revealed(contract);
         if (!personal.isEmpty()) {
@@ -99,6 +108,13 @@ final class ReplicationTags {
                                         it.reason())));
         TypeChanges.sentence(changes).forEach(doubts);
         describeMode(mode, partial, uri).forEach(doubts);
+        if (repeatsKeys(mode, partial)) {
+            doubts.accept(
+                    latest
+                            ? "Of a run's rows with one key, only the last is written."
+                            : "A run fails if two of its rows have one key. If they can, make the"
+                                    + " key required, and add the step 'deduplicate'.");
+        }
         return new ReplicatedTable(
                 name,
                 uri,
@@ -135,14 +151,31 @@ final class ReplicationTags {
         return contract.fields().get(index).name();
     }
 
+    /** Unlike a table, a source that resumes can have several versions of a row in one run. */
+    private boolean repeatsKeys(String mode, boolean partial) {
+        return KEYED.contains(mode)
+                && options.missesDeletions(partial)
+                && !options.source().traits().is(DatasetKind.TABLE);
+    }
+
+    /** Appends the step that keeps the last row of each key, and returns its name. */
+    private String latest(String source, List<String> key) {
+        String step = node(source + "-latest");
+        Map<String, List<String>> arguments = new TreeMap<>();
+        arguments.putAll(Map.of("by", key, "keep", List.of("last")));
+        arguments.putAll(Map.of("from", List.of(source), "name", List.of(step)));
+        tag(ScenarioTags.dataset("step", "deduplicate", arguments));
+        return step;
+    }
+
     /** Appends the step that masks, if it is needed, and returns the last node. */
-    private String mask(String source, Contract contract) {
+    private String mask(String source, String input, Contract contract) {
         List<String> masked = ScenarioTags.masked(contract);
         if (masked.isEmpty()) {
-            return source;
+            return input;
         }
         String step = node(source + "-masked");
-        tag(ScenarioTags.mask(masked, ", from=\"%s\", name=\"%s\"".formatted(source, step)));
+        tag(ScenarioTags.mask(masked, ", from=\"%s\", name=\"%s\"".formatted(input, step)));
         return step;
     }
 
@@ -205,6 +238,12 @@ final class ReplicationTags {
         }
         if (!partial && (mode.isEmpty() || mode.equals("append"))) {
             doubts.add("Every run adds all rows to the target again.");
+        }
+        if (KEYED.contains(mode) && options.missesDeletions(partial)) {
+            doubts.add("Each run reads only new rows, so deletions are not copied.");
+        } else if (options.missesDeletions(partial)
+                && options.source().traits().is(DatasetKind.TABLE)) {
+            doubts.add("A row is added again whenever it changes, and deletions are not copied.");
         }
         if (mode.equals("replace") && !target.files() && !target.options().containsKey("mode")) {
             doubts.add(

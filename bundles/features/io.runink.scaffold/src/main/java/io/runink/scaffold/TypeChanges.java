@@ -6,6 +6,9 @@ import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
+import io.runink.api.scheme.DatasetKind;
+import io.runink.api.scheme.DatasetTraits;
+import io.runink.servicekit.dataset.DatabaseUri;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SourceColumns;
 import java.util.ArrayList;
@@ -39,25 +42,34 @@ enum TypeChanges {
     private static final Set<Kind> WRITTEN_AS_TEXT =
             Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP, Kind.BYTES);
 
+    private static final String SIX_DIGITS = ", with only six fractional digits";
+
     /** Matches the names of types whose times are more precise than a contract's microseconds. */
     private static final Pattern FINER =
             Pattern.compile("(?i)time[\\w ]*(\\(([7-9]|nanos)\\)|-nanos|_ns\\b)|\\bint96\\b");
 
     /**
-     * Returns how a target stores types. A connector that has patterns for dates reads them from
-     * text, and so writes them as text.
+     * Returns how a target stores types. No trait describes a file format, but a connector that has
+     * patterns for dates reads them from text, and so writes them as text.
      *
      * @param format the connector that formats the target's rows
      */
     static TypeChanges of(Endpoint target, ConnectorDescriptor format) {
+        DatabaseUri database = target.database();
+        if (database != null) {
+            return inDatabase(target, database);
+        }
         List<FormatOption> options = format.sourceOptions();
         if (options.stream().anyMatch(it -> it.type() == FormatOption.Type.DATES)) {
             return options.stream().anyMatch(it -> it.name().equals("separator")) ? TEXT : JSON;
         }
-        if (target.database() == null) {
-            return target.files() ? TYPED : OTHER;
-        }
-        if (target.database().database().isEmpty()) {
+        return target.files() ? TYPED : OTHER;
+    }
+
+    private static TypeChanges inDatabase(Endpoint target, DatabaseUri database) {
+        DatasetTraits traits = target.traits();
+        if (traits.is(DatasetKind.VERSIONED_TABLE)
+                || (traits.is(DatasetKind.UNKNOWN) && database.database().isEmpty())) {
             return TYPED;
         }
         if (target.hasPostgresTypes()) {
@@ -92,7 +104,7 @@ enum TypeChanges {
                                 column.name(),
                                 declared.isEmpty() ? read : declared,
                                 stored,
-                                truncated ? ", with only six fractional digits" : ""));
+                                truncated ? SIX_DIGITS : ""));
     }
 
     /** Returns declared columns by the index of their field in a contract. */
@@ -128,11 +140,17 @@ enum TypeChanges {
         return sentence(changes);
     }
 
-    /** Returns a sentence for some changes; none if there are none. */
+    /** Returns a sentence for some changes, with the remedy for lost digits; none for none. */
     static List<String> sentence(List<String> changes) {
+        String remedy =
+                changes.stream().anyMatch(it -> it.endsWith(SIX_DIGITS))
+                        ? " To keep all digits of a time, declare its column as a string in the"
+                                + " contract before the first run."
+                        : "";
+        String all = String.join("; ", changes);
         return changes.isEmpty()
                 ? List.of()
-                : List.of("These columns change their type: " + String.join("; ", changes) + ".");
+                : List.of("These columns change their type: " + all + "." + remedy);
     }
 
     private String stored(DataType type, boolean local) {

@@ -33,6 +33,9 @@ final class TargetsTest {
     private static final String EVOLVE = "schema=choice:check|create|evolve:creates";
     private static final String MODES = "mode=choice:append|replace|merge|history:writes";
 
+    private static final String UPSERT = "mode=choice:append|upsert|replace|merge|history:writes";
+    private static final String MOST_DELETED = "most-deleted=number:0..100:holds";
+
     private ServiceContext context;
 
     private static ConnectorDescriptor connector(
@@ -42,6 +45,9 @@ final class TargetsTest {
                 switch (scheme) {
                     case "log" -> "kind=topic";
                     case "bare" -> "kind=table schema=main";
+                    case "db" -> "trait=postgres-clients";
+                    case "plain" -> "kind=table schema=-";
+                    case "catalog" -> "kind=versioned-table schema=-";
                     default -> "";
                 };
         return new ConnectorDescriptor(
@@ -79,6 +85,8 @@ final class TargetsTest {
                         connector("flat", host, "HOST/DB/TABLE", CHANGES, EVOLVE, MODES),
                         connector("lake", host, "HOST/NAMESPACE.TABLE", EVOLVE, MODES),
                         connector("bare", host, "", MODES),
+                        connector("plain", host, "HOST/DB/A.TABLE", UPSERT, MOST_DELETED, types),
+                        connector("catalog", host, "", MODES, MOST_DELETED),
                         connector("drop", host, "HOST/TABLE"),
                         connector("log", host, "HOST/TOPIC"),
                         connector("box", ConnectorDescriptor.STORAGE, "HOST/PATH"));
@@ -119,6 +127,8 @@ final class TargetsTest {
         "a.json, rates, db://h/dw/raw.fx, false, db://h/dw/raw.fx",
         "a.json, rates, flat://h/dw/fx, false, flat://h/dw/fx",
         "a.json, rates, lake://h, false, lake://h/json.rates",
+        "a.json, rates, plain://h/dw/fx, false, plain://h/dw/fx",
+        "a.json, rates, catalog://h/raw, false, catalog://h/raw.rates",
         "a.json, rates, drop://h, false, drop://h/rates",
         "a.json, rates, log://h/fx, true, log://h/fx",
         "a.json, rates, box://h.org, false, box://h.org/rates.parquet",
@@ -157,14 +167,51 @@ final class TargetsTest {
     private ReplicationTagOptions capturing(String target) {
         DatasetLocation from =
                 new DatasetLocation("", "db://h/shop", Map.of()).with("changes", "latest");
+        return options(from, target, false);
+    }
+
+    private ReplicationTagOptions options(DatasetLocation from, String target, boolean history) {
         Endpoint to = endpoint(target, "sink");
         return new ReplicationTagOptions(
                 context.workspace(),
                 context.plugins(),
                 new Replication(
-                        from, to.location(), List.of(), List.of(), "", false, false, null, null),
+                        from, to.location(), List.of(), List.of(), "", history, false, null, null),
                 Endpoint.of(context, from, "source"),
                 to);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db://h/dw, SQL_WITH_ARRAYS",
+        "bare://h/dw, SQL",
+        "plain://h/dw, SQL_WITHOUT_ZONES",
+        "catalog://h, TYPED",
+        "lake://h, TYPED",
+        "log://h/a, OTHER"
+    })
+    void theTraitsOfATargetDecideHowItStoresTypes(String uri, TypeChanges expected) {
+        Endpoint target = endpoint(uri, "sink");
+        assertThat(TypeChanges.of(target, target.connector())).isEqualTo(expected);
+    }
+
+    /** A sink that follows deletions would warn in every run of an incremental source. */
+    @ParameterizedTest
+    @CsvSource({
+        "plain://h/dw, false, false, {mode=[merge]}",
+        "plain://h/dw, true, false, {mode=[upsert]}",
+        "plain://h/dw, false, true, {mode=[history]}",
+        "plain://h/dw, true, true, '{mode=[history], most-deleted=[0]}'",
+        "catalog://h, true, false, '{mode=[merge], most-deleted=[0]}'"
+    })
+    void aKeyedCopyExpectsDeletionsOnlyFromACompleteSource(
+            String target, boolean partial, boolean history, String expected) {
+        ReplicationTagOptions options =
+                options(new DatasetLocation("", "db://h/shop", Map.of()), target, history);
+
+        assertThat(options.sinkOptions(target, options.mode(true, partial), partial))
+                .hasToString(expected);
+        assertThat(capturing("plain://h/dw").mode(true, true)).isEqualTo("merge");
     }
 
     @Test
@@ -234,5 +281,7 @@ final class TargetsTest {
 
         assertThat(target.of(column, type).orElse(null))
                 .isEqualTo(expected == null ? null : "'a' from " + declared + " to " + expected);
+        assertThat(TypeChanges.sentence(target.of(column, type).stream().toList()).toString())
+                .matches(it -> it.contains("as a string") == it.contains("six fractional digits"));
     }
 }

@@ -88,6 +88,7 @@ public record SinkCoverage(Set<String> complete, List<Problem> warnings) {
             if (reason.isEmpty()) {
                 complete.add(sink.name());
             } else if (Tables.followsDeletes(sink)
+                    && !expectsNoDeletions(sink)
                     && RemoteUri.parse(run.uris().getOrDefault(sink.name(), "")).isPresent()) {
                 partial.computeIfAbsent(reason.get(), _ -> new ArrayList<>()).add(sink.name());
             }
@@ -105,6 +106,10 @@ public record SinkCoverage(Set<String> complete, List<Problem> warnings) {
                                                 reason),
                                 "to apply deletions, run a scenario that reads all rows")));
         return new SinkCoverage(complete, warnings);
+    }
+
+    private static boolean expectsNoDeletions(Node.Sink sink) {
+        return List.of("0").equals(sink.options().get("most-deleted"));
     }
 
     /** Returns the reason why other runs of the scenario may write other rows to a sink's table. */

@@ -34,6 +34,10 @@ final class SinkCoverageTest {
             Samples.assignment("r1").resolved(new TreeMap<>(Map.of("out", TABLE)), "/w");
 
     private static Dag dag(String source, String sink) {
+        return dag(source, sink, Map.of("mode", List.of("merge")));
+    }
+
+    private static Dag dag(String source, String sink, Map<String, List<String>> options) {
         Field id = new Field("id", "id", DataType.of(DataType.Kind.INT64), false, null, null);
         return new Dag(
                         Dag.PROGRAMS,
@@ -54,11 +58,7 @@ final class SinkCoverageTest {
                                         null)),
                         List.of(
                                 new Node.Source("in", source, "C", true),
-                                new Node.Sink(
-                                        "out",
-                                        sink,
-                                        "C",
-                                        new TreeMap<>(Map.of("mode", List.of("merge"))))),
+                                new Node.Sink("out", sink, "C", new TreeMap<>(options))),
                         List.of(new Edge("in", "out", Edge.Kind.ROWS, "C")),
                         List.of(),
                         new TreeMap<>())
@@ -70,6 +70,16 @@ final class SinkCoverageTest {
         assertThat(coverage.warnings())
                 .singleElement()
                 .satisfies(it -> assertThat(it.text()).contains("RNK-AGENT-040", reason));
+    }
+
+    @Test
+    void aSinkThatExpectsNoDeletionsHasNoWarning() {
+        Map<String, List<String>> options =
+                Map.of("mode", List.of("history"), "most-deleted", List.of("0"));
+        Dag dag = dag("csv://in.csv", TABLE, options);
+
+        assertThat(SinkCoverage.of(RUN, dag, Set.of("in", "out"), Map.of(), Schemes.RELEASED))
+                .isEqualTo(new SinkCoverage(Set.of(), List.of()));
     }
 
     @Test

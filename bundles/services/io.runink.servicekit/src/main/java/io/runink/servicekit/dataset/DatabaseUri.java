@@ -4,6 +4,7 @@ import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.scheme.ConnectorTrait;
+import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.DatasetLocation;
@@ -50,8 +51,7 @@ public record DatabaseUri(
             return Optional.empty();
         }
         String[] path = uri.name().split("/", 2);
-        String form = connector.get().description().form();
-        boolean catalog = !form.isEmpty() && !form.matches(".*/.*/.*");
+        boolean catalog = isCatalog(connector.get());
         String schema = catalog ? uri.name() : path.length > 1 ? path[1] : "";
         // The text is split as written, because some connectors normalize the names in a URI.
         int slash =
@@ -81,16 +81,30 @@ public record DatabaseUri(
         };
     }
 
+    /** No trait says whether a path begins with a database, so a declared form takes precedence. */
+    private static boolean isCatalog(ConnectorDescriptor connector) {
+        String form = connector.description().form();
+        return form.isEmpty()
+                ? connector.datasets().is(DatasetKind.VERSIONED_TABLE)
+                : !form.matches(".*/.*/.*");
+    }
+
     public RuntimeException notADatabase(String written) {
         return ServiceError.WRONG_USAGE.exception(
                 "'" + written + "' is not the URI of a database",
                 "specify " + uri.scheme() + "://HOST/DATABASE");
     }
 
+    /** A catalog can have namespaces although none is the default, which only its form shows. */
     public boolean hasSchemas() {
         String schema = connector.datasets().defaultSchema();
-        return (!schema.isEmpty() && !schema.equals(DatasetTraits.NO_SCHEMAS))
-                || connector.description().form().matches(".*\\.]?TABLE");
+        if (!schema.isEmpty() && !schema.equals(DatasetTraits.NO_SCHEMAS)) {
+            return true;
+        }
+        String form = connector.description().form();
+        return database.isEmpty()
+                ? form.isEmpty() || form.matches(".*\\.]?TABLE")
+                : schema.isEmpty() && form.matches(".*\\.]?TABLE");
     }
 
     public void requireChangeLog() {
