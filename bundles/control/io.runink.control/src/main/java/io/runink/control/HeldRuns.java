@@ -10,12 +10,16 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.control.error.ControlError;
 import io.runink.support.run.Contact;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Publishes or discards held runs. */
 final class HeldRuns {
+
+    /** A commit that waits for a lock may never end. After this time, a discard is refused. */
+    private static final Duration RETRY_WAIT = Duration.ofMinutes(1);
 
     /** Ticks without progress before the agent is assumed to have given up; it may start late. */
     private static final int IDLE_TICKS_MAX = 4;
@@ -64,7 +68,9 @@ final class HeldRuns {
 
     /** A server keeps retrying a failed commit, and an attempt that is running may yet succeed. */
     private void awaitRetry(String run) throws InterruptedException {
-        while (asked.image().runs().containsKey(run)
+        long deadline = System.nanoTime() + RETRY_WAIT.toNanos();
+        while (System.nanoTime() - deadline < 0
+                && asked.image().runs().containsKey(run)
                 && !agent.outstanding(run).isEmpty()
                 && agent.progress(run).isPresent()) {
             Thread.sleep(TURN_MILLIS);
