@@ -80,12 +80,7 @@ final class ReplicationTags {
 
         read.putAll(Map.of("contract", List.of(contract.name()), "name", List.of(node)));
         tag(ScenarioTags.dataset("source", table.uri(), read));
-        // The step would count rows without a key as duplicates, instead of rejecting them.
-        boolean latest =
-                repeatsKeys(mode, partial)
-                        && !key.isEmpty()
-                        && key.stream().allMatch(contract::required);
-        String rows = latest ? latest(node, key) : node;
+        String rows = repeatsKeys(mode, partial) ? latest(node, key, contract, doubts) : node;
         written.put("from", List.of(rename(node, mask(node, rows, contract), renamed)));
         written.put("name", List.of(node(node + "-copy")));
         List<String> personal = ScenarioTags.revealed(contract);
@@ -108,13 +103,6 @@ final class ReplicationTags {
                                         it.reason())));
         TypeChanges.sentence(changes).forEach(doubts);
         describeMode(mode, partial, uri).forEach(doubts);
-        if (repeatsKeys(mode, partial)) {
-            doubts.accept(
-                    latest
-                            ? "Of a run's rows with one key, only the last is written."
-                            : "A run fails if two of its rows have one key. If they can, make the"
-                                    + " key required, and add the step 'deduplicate'.");
-        }
         return new ReplicatedTable(
                 name,
                 uri,
@@ -158,8 +146,17 @@ final class ReplicationTags {
                 && !options.source().traits().is(DatasetKind.TABLE);
     }
 
-    /** Appends the step that keeps the last row of each key, and returns its name. */
-    private String latest(String source, List<String> key) {
+    /** Appends the step that keeps the last row of each key, and returns the last node. */
+    private String latest(
+            String source, List<String> key, Contract contract, Consumer<String> doubts) {
+        // The step would count rows without a key as duplicates, instead of rejecting them.
+        if (key.isEmpty() || !key.stream().allMatch(contract::required)) {
+            doubts.accept(
+                    "A run fails if two of its rows have one key. If they can, make the key"
+                            + " required, and add the step 'deduplicate'.");
+            return source;
+        }
+        doubts.accept("Of a run's rows with one key, only the last is written.");
         String step = node(source + "-latest");
         Map<String, List<String>> arguments = new TreeMap<>();
         arguments.putAll(Map.of("by", key, "keep", List.of("last")));
