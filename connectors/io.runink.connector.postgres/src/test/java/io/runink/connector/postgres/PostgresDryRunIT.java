@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A dry run is made if it is needed and harmless. Otherwise, the run says so. */
+/** A dry run is made if it is needed and harmless. Otherwise, the run warns. */
 final class PostgresDryRunIT {
     /** A dry run would consume a number of the identity column. */
     @ParameterizedTest
