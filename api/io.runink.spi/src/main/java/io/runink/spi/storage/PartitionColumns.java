@@ -1,7 +1,6 @@
 package io.runink.spi.storage;
 
 import io.runink.api.contract.Contract;
-import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.error.Problem;
 import io.runink.spi.connector.ColumnNames;
@@ -26,10 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionColumns implements SourceColumns {
 
-    private static final String LAYOUT_REMEDY =
-            "if the file lacks that column, declare the column last in the contract; otherwise"
-                    + " give the file one field for each column of the contract";
-
     private final SourceColumns columns;
     private final Contract contract;
     private final String file;
@@ -41,6 +36,9 @@ final class PartitionColumns implements SourceColumns {
 
     /** Whether the partition columns have been declared. */
     private boolean declared;
+
+    /** Whether the file has no header, and only its first records show that it has all columns. */
+    private boolean assumed;
 
     private static final class Partition {
         private final String name;
@@ -178,13 +176,18 @@ final class PartitionColumns implements SourceColumns {
             return;
         }
         partition.warned = true;
+        if (local == null) {
+            warn(StorageError.FIELDS_AMBIGUOUS.problem(doubt() + outcome(true), layoutRemedy()));
+            return;
+        }
         warn(
                 StorageError.OVERRIDDEN.problem(
                         ("directories named '%s=…' override different values that local files have"
                                         + " in that column of contract '%s'")
                                 .formatted(partition.name, contract.name()),
                         "to read the values of the files, add columns-below=\"none\" to the"
-                                + " source; otherwise correct the files, or remove their column"));
+                                + " source; to keep those of the directories, add"
+                                + " columns-below=\".\""));
     }
 
     private void declare() {
@@ -228,7 +231,7 @@ final class PartitionColumns implements SourceColumns {
 
     /** Returns the column that receives a file's own values of a partition column. */
     private int stored(String name) {
-        if (local == null) {
+        if (local == null && !assumed) {
             return NONE;
         }
         declare();
@@ -298,23 +301,26 @@ final class PartitionColumns implements SourceColumns {
     }
 
     /**
-     * Returns the columns of a file without a header. It lacks the partition columns, unless it has
-     * a field for every column, as the files of a partitioned sink do.
+     * Returns the columns of a file without a header: all, as in the files of a partitioned sink,
+     * or those that no directory supplies. If the count does not decide, a local file has all and a
+     * remote one does not, as in release 1.1.0.
      */
     @Override
     public List<String> positions(int count) {
         List<String> all = columns.positions(Math.max(count, columns.expected()));
-        if (all.size() <= count) {
-            return all;
-        }
         List<String> own = all.stream().filter(it -> !supplied(it)).toList();
-        return columns.preview() && own.size() != count ? columns.positions(count) : own;
+        if (count == all.size() || count == own.size()) {
+            return count == all.size() ? all : own;
+        }
+        if (columns.preview()) {
+            return columns.positions(count);
+        }
+        return local == null ? own : all;
     }
 
     /**
-     * Decides by the file's records of the usual length, and by whether they repeat the values of
-     * the directories. A count is not sufficient: a record may be short or end in a separator, and
-     * the contract may have gained a column.
+     * Decides by the file's records of the usual length. If they fit both layouts, that of release
+     * 1.1.0 applies. The choice is silent only if no other layout fits, and the values agree.
      */
     @Override
     public List<String> positions(int count, Sample sample) throws IOException {
@@ -325,24 +331,37 @@ final class PartitionColumns implements SourceColumns {
             return positions(count);
         }
         List<List<String>> records = usual(first);
-        int width = records.getFirst().size();
         boolean repeats = repeats(records, all);
         boolean fitsAll = fit(records, all);
         boolean fitsOwn = fit(records, own);
-        if (!fitsAll && !fitsOwn) {
-            // These records are rejected in either order.
-            return repeats || width > own.size() ? all : own;
+        if (all.subList(0, own.size()).equals(own)) {
+            // The directories supply the last columns, so no value can move.
+            return fitsOwn || records.getFirst().size() < all.size() ? own : all;
         }
-        if (repeats && !fitsAll && first.stream().anyMatch(it -> whole(List.of(it), all, own))) {
-            return all;
+        boolean whole;
+        boolean doubtful;
+        if (fitsAll) {
+            whole = !fitsOwn || local != null;
+            // A local file's different values have a separate warning.
+            doubtful = fitsOwn || (!repeats && local == null);
+        } else if (fitsOwn) {
+            whole = repeats && first.stream().anyMatch(it -> whole(List.of(it), all, own));
+            doubtful = repeats && !whole;
+        } else {
+            // These records are rejected in either layout, but a few others may be read.
+            whole = repeats || local != null;
+            doubtful = false;
         }
-        boolean whole = fitsAll && (repeats || !fitsOwn);
-        // Earlier releases assumed all columns in a local file, and the others in a remote one.
-        boolean doubtful = fitsAll ? !repeats && whole == (local == null) : repeats;
-        if (doubtful && !preview() && !all.subList(0, own.size()).equals(own)) {
-            doubt(whole);
+        List<String> chosen = whole ? all : own;
+        if (doubtful && !preview()) {
+            if (exposes(repeats ? all : own, chosen)) {
+                throw StorageError.FIELDS_AMBIGUOUS.exception(
+                        doubt() + ", so personal data could reach another column", layoutRemedy());
+            }
+            warn(StorageError.FIELDS_AMBIGUOUS.problem(doubt() + outcome(whole), layoutRemedy()));
         }
-        return whole ? all : own;
+        assumed = whole && !doubtful && !preview();
+        return chosen;
     }
 
     /**
@@ -389,20 +408,37 @@ final class PartitionColumns implements SourceColumns {
         return compared;
     }
 
-    /** A wrong guess would move values into other columns, and personal ones past their mask. */
-    private void doubt(boolean whole) {
-        String doubt =
-                ("'%s' has no header, and it is unclear whether it has a column of contract '%s'"
-                                + " that its directory supplies")
-                        .formatted(file, contract.name());
-        if (contract.fields().stream().anyMatch(Field::sensitive)) {
-            throw StorageError.FIELDS_AMBIGUOUS.exception(
-                    doubt + ", so personal data could reach another column", LAYOUT_REMEDY);
-        }
-        warn(
-                StorageError.FIELDS_AMBIGUOUS.problem(
-                        doubt + ", and it is read as if it " + (whole ? "has" : "lacks") + " it",
-                        LAYOUT_REMEDY));
+    /**
+     * Returns whether reading a file in one layout puts a personal value into an unprotected
+     * column, if it has the layout that its values suggest.
+     */
+    private boolean exposes(List<String> suggested, List<String> chosen) {
+        return IntStream.range(0, Math.min(suggested.size(), chosen.size()))
+                // A field in the place of a directory's column is discarded.
+                .filter(i -> !supplied(chosen.get(i)))
+                .anyMatch(i -> sensitive(suggested.get(i)) && !sensitive(chosen.get(i)));
+    }
+
+    private boolean sensitive(String name) {
+        int column = columns.find(name);
+        return column != NONE && contract.fields().get(column).sensitive();
+    }
+
+    private String doubt() {
+        return ("'%s' has no header, and it is unclear whether it has a column of contract '%s'"
+                        + " that its directory supplies")
+                .formatted(file, contract.name());
+    }
+
+    private static String outcome(boolean whole) {
+        return ", and it is read as if it " + (whole ? "has" : "lacks") + " it";
+    }
+
+    private String layoutRemedy() {
+        return "if the file lacks that column, declare the column last in the contract; otherwise "
+                + (local == null
+                        ? "give the files a header"
+                        : "add columns-below=\"none\" to the source");
     }
 
     private boolean supplied(String name) {

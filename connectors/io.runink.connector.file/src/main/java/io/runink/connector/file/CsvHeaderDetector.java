@@ -146,6 +146,10 @@ final class CsvHeaderDetector {
         separate();
         lines += fields.lines();
         declare();
+        if (!wanted.preview() && wanted.known(names) == 0 && later(buffer, limit)) {
+            // The names of directories have supplied the only columns that were found.
+            elsewhere();
+        }
         return true;
     }
 
@@ -222,9 +226,15 @@ final class CsvHeaderDetector {
         if (fields.again(format.separatedBy(other)) != CsvRecordKind.ROW) {
             return -1;
         }
-        return headerLine == 0
-                ? fields.count() == wanted.positions(fields.count()).size() ? fields.count() : 0
-                : wanted.known(texts(fields));
+        if (headerLine != 0) {
+            return wanted.known(texts(fields));
+        }
+        int count = fields.count();
+        // Below a directory that supplies columns, two counts are valid, and the default one wins.
+        if (count == wanted.positions(0).size()) {
+            return Integer.MAX_VALUE;
+        }
+        return count == wanted.positions(count).size() ? count : 0;
     }
 
     /** Returns the fields of the current record. */
@@ -261,6 +271,18 @@ final class CsvHeaderDetector {
             }
             throw e;
         }
+    }
+
+    /** Returns whether one of the next lines has a column's name, without consuming them. */
+    private boolean later(RecordBuffer buffer, int limit) throws IOException {
+        for (int other : CsvFormat.separators()) {
+            if (CsvLayout.records(buffer, limit, format.separatedBy(other)).stream()
+                    .limit(LOOKED_AT)
+                    .anyMatch(it -> wanted.known(it) > 0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Searches the following lines for the header, only to report its position in the error. */

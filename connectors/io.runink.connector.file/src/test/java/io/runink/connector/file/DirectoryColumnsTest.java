@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.error.Problem;
+import io.runink.api.error.RuninkException;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.FileFormat;
 import io.runink.spi.connector.Network;
@@ -22,60 +23,103 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A file without a header below {@code day=7/} has the same rows in every store, or none. */
+/** A file without a header below {@code day=7/} never loses or moves a value silently. */
 final class DirectoryColumnsTest {
 
+    /** The outcomes are the rows and the warnings; an empty remote one equals the local one. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             textBlock =
                     """
-                    id day city      ; 1,7,a 2,7,b      ; 1|7|a 2|7|b       ;     ;
-                    id day city      ; 1,a 2,b          ; 1|7|a 2|7|b       ;     ;
-                    id day city      ; 1,7 2,b          ; 1|7|7 2|7|b       ;     ;
-                    id day city      ; 1,7, 2,7,        ; 1|7|- 2|7|-       ;     ;
-                    id day city      ; 1,7,a, 2,7,,     ; 1|7|a 2|7|-       ;     ;
-                    id city day      ; 1,a, 2,b,        ; 1|a|7 2|b|7       ;     ;
-                    id city day      ; 1,7 2,7          ; 1|7|7 2|7|7       ;     ;
-                    id day city      ; 1,a, 2,b,        ; 1|7|a 2|7|b       ; 010 ;
-                    id day city      ; 1,x,a 2,7,b      ; 1|7|a 2|7|b       ; 009 ; 010
-                    id day city      ; 1,a,x 2,b 3,c    ; 2|7|b 3|7|c !     ;     ;
-                    id day mail note ; 1,7,m 2,7,n,o    ; 2|7|n|o !         ;     ;
-                    id day mail note ; 1,7,m 2,7,n 3,7,o,p ; 3|7|o|p ! !    ;     ;
-                    id day mail note ; 1,7,m 2,7,n      ; 1|7|7|m 2|7|7|n   ; 010 ; 010
-                    id day mail a b  ; 1,7,m 2,7,n      ; ! !               ;     ;
+                    id day city   ; 1,7,a 2,7,b   ; 1|7|a 2|7|b         ;
+                    id day city   ; 1,a 2,b       ; 1|7|a 2|7|b         ;
+                    id day city   ; 1,7 2,b       ; 1|7|7 2|7|b         ;
+                    id day city   ; 1,7 2,7       ; 1|7|7 2|7|7 010     ;
+                    id day city   ; 1,7, 2,7,     ; 1|7|- 2|7|- 010     ; 1|7|7 2|7|7 010
+                    id day city   ; 1,a, 2,b,     ; 1|7|- 2|7|- 010 009 ; 1|7|a 2|7|b 010
+                    id day city   ; 1,7,a, 2,7,,  ; 1|7|a 2|7|-         ;
+                    id city day   ; 1,a, 2,b,     ; 1|a|7 2|b|7         ;
+                    id city day   ; 1,7 2,7       ; 1|7|7 2|7|7         ;
+                    id day city   ; 1,x,a 2,7,b   ; 1|7|a 2|7|b 009     ; 1|7|a 2|7|b 010
+                    id day city   ; 1,a,x 2,b 3,c ; 2|7|b 3|7|c !       ;
+                    id day city   ; 1,7,a,, 2,c,  ; 1|7|a 2|7|- 009     ; 1|7|a 2|7|- 010
+                    id day mail a ; 1,7,m 2,7,n,o ; 2|7|n|o !           ;
+                    id day mail a ; 1,7,m 2,7,n 3,7,o,p ; 3|7|o|p ! !   ;
+                    id day mail a ; 1,7,m 2,7,n   ; 1|7|7|m 2|7|7|n 010 ;
+                    id day m a b  ; 1,7,m 2,7,n   ; ! !                 ;
                     """)
-    void theValuesDecideWhichColumnsAFileHas(
-            String columns, String lines, String rows, String local, String remote)
-            throws IOException {
-        Contract plain = Samples.contract(columns.split(" ", -1));
-        for (boolean isLocal : List.of(true, false)) {
-            String code = isLocal ? local : remote;
-            Store store = new Store(isLocal, new ArrayList<>());
-            assertThat(store.read(plain, lines)).isEqualTo(rows);
-            assertThat(store.warnings())
-                    .as("local: %s", isLocal)
-                    .isEqualTo(code == null ? List.of() : List.of("RNK-STORAGE-" + code));
-            if ("010".equals(code)) {
-                assertThatThrownBy(() -> store.read(personal(plain), lines))
-                        .hasMessageStartingWith("RNK-STORAGE-010");
-            } else {
-                assertThat(store.read(personal(plain), lines)).isEqualTo(rows);
-            }
+    void theRecordsDecideOrElseTheStoreDoesWithAWarning(
+            String columns, String lines, String local, String remote) throws IOException {
+        assertThat(outcome(true, columns, lines)).isEqualTo(local);
+        assertThat(outcome(false, columns, lines)).isEqualTo(remote == null ? local : remote);
+    }
+
+    /** A name in capitals is that of a personal column. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    id day MAIL a ; 1,7,m   ; fails           ; fails
+                    id day MAIL a ; 1,7,m,  ; 1|7|m|- 010     ; fails
+                    id day a MAIL ; 1,7,m   ; 1|7|7|m 010     ; 1|7|7|m 010
+                    id day a MAIL ; 1,7,m,  ; 1|7|m|- 010     ; 1|7|7|m 010
+                    id day a MAIL ; 1,x,m,  ; fails           ; 1|7|x|m 010
+                    id day MAIL a ; 1,m,x,  ; 1|7|x|- 010 009 ; 1|7|m|x 010
+                    id day MAIL B ; 1,7,m   ; 1|7|7|m 010     ; 1|7|7|m 010
+                    ID day a b    ; 1,7,m   ; 1|7|7|m 010     ; 1|7|7|m 010
+                    id day MAIL a ; 1,x,m,y ; 1|7|m|y 009     ; 1|7|m|y 010
+                    id day MAIL a ; 1,m,x   ; 1|7|m|x         ; 1|7|m|x
+                    """)
+    void aRunFailsOnlyIfAPersonalValueWouldProbablyLoseItsProtection(
+            String columns, String lines, String local, String remote) throws IOException {
+        assertThat(outcome(true, columns, lines)).isEqualTo(local);
+        assertThat(outcome(false, columns, lines)).isEqualTo(remote);
+    }
+
+    @Test
+    void decimalCommasDoNotLookLikeTheColumnOfTheDirectory() throws IOException {
+        assertThat(outcome(false, "id day size", "1,5;2,5")).isEqualTo("1,5|7|2,5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Report id,city 1,a", "Report Sales,2026 id;city 1;a"})
+    void theColumnOfADirectoryDoesNotTurnATitleIntoAHeader(String lines) throws IOException {
+        Contract contract = Samples.contract("id", "day", "city");
+        for (boolean local : List.of(true, false)) {
+            Store store = new Store(local, 1, new ArrayList<>());
+            assertThatThrownBy(() -> store.read(contract, lines))
+                    .hasMessageStartingWith("RNK-CONNECTOR-003");
+            assertThat(store.read(contract, "other a b")).isEqualTo("-|7|- -|7|-");
         }
     }
 
-    private static Contract personal(Contract plain) {
-        List<Field> fields = new ArrayList<>(plain.fields());
-        Field third = fields.get(2);
-        fields.set(2, new Field(third.name(), third.name(), third.type(), true, null, null));
-        return new Contract("P", "p", "1.0.0", "", "P", fields, List.of(), null, null, null);
+    private static String outcome(boolean local, String columns, String lines) throws IOException {
+        List<Field> fields = new ArrayList<>();
+        for (Field it : Samples.contract(columns.split(" +", -1)).fields()) {
+            boolean personal = Character.isUpperCase(it.name().charAt(0));
+            fields.add(new Field(it.name(), it.name(), it.type(), personal, null, null));
+        }
+        Contract contract =
+                new Contract("P", "p", "1.0.0", "", "P", fields, List.of(), null, null, null);
+        Store store = new Store(local, 0, new ArrayList<>());
+        try {
+            String rows = store.read(contract, lines);
+            return (rows + String.join("", store.warnings())).replace("RNK-STORAGE-", " ");
+        } catch (RuninkException e) {
+            assertThat(e).hasMessageStartingWith("RNK-STORAGE-010");
+            return "fails";
+        }
     }
 
-    private record Store(boolean local, List<String> warnings) implements Connector, FileFormat {
+    private record Store(boolean local, int headerLine, List<String> warnings)
+            implements Connector, FileFormat {
 
         String read(Contract contract, String lines) throws IOException {
             byte[] file = Samples.utf8(lines.replace(' ', '\n') + "\n");
@@ -119,7 +163,7 @@ final class DirectoryColumnsTest {
                     Map.of(),
                     Secrets.NONE,
                     Network.NONE,
-                    Map.of("header-line", List.of("0")),
+                    Map.of("header-line", List.of(Integer.toString(headerLine))),
                     columns,
                     "",
                     this);
