@@ -1,6 +1,7 @@
 package io.runink.api.dag;
 
 import io.runink.api.files.FileSelection;
+import io.runink.api.files.FileSelection.Doubt;
 import io.runink.api.files.Glob;
 import io.runink.api.files.UnreadFiles;
 import io.runink.api.files.UnreadFiles.Entry;
@@ -19,8 +20,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,18 +41,43 @@ public final class DatasetFiles {
     /** The value of {@link #COLUMNS_BELOW} that reads files as they are stored. */
     public static final String NO_COLUMNS = "none";
 
+    /**
+     * The option that the agent sets if a scenario has specified {@link #COLUMNS_BELOW}. The
+     * directories then override the values of files without a warning.
+     */
+    public static final String COLUMNS_CHOSEN = "columns-chosen";
+
     /** The options for reading an output, whose files have all columns. */
     public static final Map<String, List<String>> AS_STORED =
             Map.of(COLUMNS_BELOW, List.of(NO_COLUMNS));
+
+    /** Excludes placeholders such as {@code {day}}, and directories such as {@code copy[1]}. */
+    private static final Pattern CERTAIN_WILDCARD = Pattern.compile("[*?]|\\{[^{}]*,|=[^/]*\\[");
 
     /**
      * The result of a search.
      *
      * @param files the selected files, as absolute paths
+     * @param doubt null if the path is probably what its author meant
      */
-    public record Found(List<Path> files, UnreadFiles unread) {}
+    public record Found(List<Path> files, UnreadFiles unread, @Nullable Doubt doubt) {}
 
     private DatasetFiles() {}
+
+    /**
+     * Returns a local address in a form that a path can represent. A path has no final slash, so
+     * that of a pattern becomes {@link FileSelection#OR_DIRECTORIES}.
+     *
+     * @param written a path or a URI of files to read, whose placeholders are not wildcards yet
+     */
+    public static String keepingSlash(String written) {
+        String name = written.replaceFirst("/+$", "");
+        return name.length() < written.length()
+                        && !name.endsWith("/**")
+                        && CERTAIN_WILDCARD.matcher(name).find()
+                ? name + FileSelection.OR_DIRECTORIES
+                : written;
+    }
 
     /** Returns whether a path contains wildcards and no file has that literal name. */
     public static boolean pattern(Path path) {
@@ -65,12 +93,25 @@ public final class DatasetFiles {
     public static Found find(Path path) {
         List<Path> files = new ArrayList<>();
         UnreadFiles.Collector unread = new UnreadFiles.Collector();
+        Path folder = start(path);
+        FileSelection selection = FileSelection.of(within(folder, path));
+        AtomicBoolean below = new AtomicBoolean();
         try {
-            walk(path, true, (file, _) -> files.add(file), unread::add);
+            walk(
+                    path,
+                    true,
+                    (file, _) -> files.add(file),
+                    it -> {
+                        unread.add(it);
+                        below.set(below.get() || (files.isEmpty() && selection.belowMatch(it)));
+                    });
         } catch (IOException e) {
-            return new Found(List.of(), UnreadFiles.NONE);
+            return new Found(List.of(), UnreadFiles.NONE, null);
         }
-        return new Found(files.stream().sorted().toList(), unread.result());
+        return new Found(
+                files.stream().sorted().toList(),
+                unread.result(),
+                selection.doubt(files, it -> within(folder, it), below.get()).orElse(null));
     }
 
     /** Returns whether the path's directory can be listed and contains no matching files. */

@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Decides which files belong to a directory or a {@link Glob}. A directory has the files directly
@@ -31,24 +33,40 @@ public final class FileSelection {
                         : one.codePointAt(at) - other.codePointAt(at);
             };
 
+    /**
+     * The meaning of a pattern's final slash: what matches can be a file, or a directory that
+     * stands for the files directly in it.
+     */
+    public static final String OR_DIRECTORIES = "{,/*}";
+
+    /**
+     * A sign that an address does not select what its author meant.
+     *
+     * @param problem the rest of a sentence that starts with the source
+     */
+    public record Doubt(String problem, String remedy) {}
+
     private final String directory;
     private final String pattern;
+    private final boolean orDirectories;
     private final Glob glob;
     private final Predicate<String> markerFiles;
     private final Predicate<String> markerDirectories;
     private final List<Glob> hiddenDirectories;
     private final boolean hiddenFiles;
 
-    private FileSelection(String directory, String pattern) {
+    private FileSelection(String directory, String pattern, boolean orDirectories) {
         this.directory = directory;
         this.pattern = pattern;
-        this.glob = new Glob(pattern);
+        this.orDirectories = orDirectories;
+        this.glob = new Glob(orDirectories ? pattern + OR_DIRECTORIES : pattern);
         int name = pattern.lastIndexOf('/') + 1;
+        String directories = orDirectories ? pattern : pattern.substring(0, name);
         this.markerFiles = Markers.files(pattern);
-        this.markerDirectories = Markers.directories(pattern.substring(0, name));
+        this.markerDirectories = Markers.directories(directories);
         this.hiddenFiles = pattern.startsWith(".", name);
         this.hiddenDirectories =
-                Arrays.stream(pattern.substring(0, name).split("/", -1))
+                Arrays.stream(directories.split("/", -1))
                         .filter(it -> it.startsWith("."))
                         .map(Glob::new)
                         .toList();
@@ -63,9 +81,13 @@ public final class FileSelection {
             return inDirectory(address);
         }
         int name = address.lastIndexOf('/', wildcard) + 1;
-        // A local path loses its final slash, so no store can give it a meaning.
-        return new FileSelection(
-                address.substring(0, name), address.substring(name).replaceFirst("/+$", ""));
+        String written = address.substring(name);
+        String pattern = written.replaceFirst("(/+|" + Pattern.quote(OR_DIRECTORIES) + ")$", "");
+        // Two asterisks already include the files in every directory.
+        boolean orDirectories = !pattern.equals(written) && !("/" + pattern).endsWith("/**");
+        return Glob.firstWildcard(pattern) < 0
+                ? new FileSelection(address.substring(0, name), written, false)
+                : new FileSelection(address.substring(0, name), pattern, orDirectories);
     }
 
     /** Removes what a local path ignores: repeated slashes, and {@code ./} after a slash. */
@@ -75,7 +97,8 @@ public final class FileSelection {
 
     /** Selects the files of a directory, even if its name has wildcards. */
     public static FileSelection inDirectory(String name) {
-        return new FileSelection(name.isEmpty() || name.endsWith("/") ? name : name + "/", "*");
+        return new FileSelection(
+                name.isEmpty() || name.endsWith("/") ? name : name + "/", "*", false);
     }
 
     /** Returns the innermost directory that has all selected files; empty for the root. */
@@ -96,9 +119,13 @@ public final class FileSelection {
 
     /**
      * Returns a test for selected names that may be another tool's work in progress: a part starts
-     * with an underscore, and the pattern does not spell out that underscore.
+     * with an underscore, and the pattern does not spell out that underscore. An alternative that
+     * starts with {@code _*} permits them at every level.
      */
     public Predicate<String> unnamedUnderscores() {
+        if (pattern.contains("{_*") || pattern.contains(",_*")) {
+            return _ -> false;
+        }
         List<Glob> named =
                 Arrays.stream(pattern.split("/", -1))
                         .filter(it -> it.startsWith("_") || it.contains("{_") || it.contains(",_"))
@@ -108,6 +135,61 @@ public final class FileSelection {
                 Arrays.stream(name.substring(directory.length()).split("/", -1))
                         .filter(it -> it.startsWith("_"))
                         .anyMatch(part -> named.stream().noneMatch(it -> it.matches(part)));
+    }
+
+    /** Returns an address of the same files that has no {@link #unnamedUnderscores}. */
+    public String withUnderscores() {
+        int end = pattern.lastIndexOf('*') + 1;
+        String start = pattern.substring(0, end);
+        String named;
+        if (pattern.startsWith("/", end) && start.endsWith("**")) {
+            named = start + "/{_*/,}" + pattern.substring(end + 1);
+        } else if (end > 0) {
+            // After two asterisks, one more matches nothing new.
+            String before = start.endsWith("**") ? start : start.substring(0, end - 1);
+            named = before + "{_*,*}" + pattern.substring(end);
+        } else {
+            // This alternative cannot match, because no name of a file ends in a slash.
+            named = pattern + "{,_*/}";
+        }
+        return directory + named + (orDirectories ? "/" : "");
+    }
+
+    /** Returns whether a skipped entry is, or is in, a directory that matches like a file. */
+    public boolean belowMatch(Entry skipped) {
+        String name = skipped.name();
+        return (skipped.reason() == Reason.DIRECTORY || skipped.reason() == Reason.UNMATCHED)
+                && IntStream.range(0, name.length())
+                        .anyMatch(i -> name.charAt(i) == '/' && glob.matches(name.substring(0, i)));
+    }
+
+    /**
+     * Examines the result of a search.
+     *
+     * @param within returns a selected file's name relative to the {@link #directory}
+     * @param belowMatch whether {@link #belowMatch} was true for any entry
+     */
+    public <T> Optional<Doubt> doubt(
+            List<T> selected, Function<T, String> within, boolean belowMatch) {
+        if (selected.isEmpty() && belowMatch) {
+            return Optional.of(
+                    new Doubt(
+                            "matches directories but no files",
+                            "to read the files in them, append '/**' to the path; otherwise use a"
+                                    + " pattern that matches only files, such as '*.csv'"));
+        }
+        // Release 1.1.0 ignored the slash, and read only the files that match.
+        if (orDirectories
+                && selected.stream().map(within).map(new Glob(pattern)::matches).distinct().count()
+                        > 1) {
+            return Optional.of(
+                    new Doubt(
+                            "ends in a slash and matches both files and directories, so it reads"
+                                    + " those files and the files in those directories",
+                            "remove the slash to read only the former, or append '*' to read only"
+                                    + " the latter"));
+        }
+        return Optional.empty();
     }
 
     /**

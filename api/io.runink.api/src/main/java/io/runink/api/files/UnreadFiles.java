@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -96,6 +97,10 @@ public record UnreadFiles(List<UnreadFile> files, long more) {
         /** Further directories are not counted, because each needs memory to recognize it again. */
         private static final int DIRECTORIES_MAX = 10_000;
 
+        /** A name with an email address, and its extension. No erasure can change a report. */
+        private static final Pattern ADDRESS =
+                Pattern.compile("(?<![^/])[^/]*(?:@|%40)[^/]*?(\\.\\p{Alnum}{1,7})?(?![^/])");
+
         private final NavigableMap<Entry, UnreadFile> first =
                 new TreeMap<>(
                         Comparator.comparing(Entry::reason)
@@ -110,7 +115,8 @@ public record UnreadFiles(List<UnreadFile> files, long more) {
                 return;
             }
             count++;
-            first.put(entry, new UnreadFile(entry.name(), entry.reason().text()));
+            String name = ADDRESS.matcher(entry.name()).replaceAll("…@…$1");
+            first.put(entry, new UnreadFile(name, entry.reason().text()));
             if (first.size() > FILES_MAX) {
                 first.pollLastEntry();
             }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FileSelectionTest {
 
@@ -41,7 +42,13 @@ final class FileSelectionTest {
                     t/a\\ b\\\\*         | t/a b\\c                 | read
                     t/x\\{a,b}           | t/x\\b                   | read
                     t/*/                 | t/a.csv                  | read
-                    t/*/                 | t/x/a.csv                | directory
+                    t/*/                 | t/x/a.csv                | read
+                    t/day=*/             | t/day=1/a.csv            | read
+                    t/day=*{,/*}         | t/day=1/a.csv            | read
+                    t/day=*/             | t/day=1/x/a.csv          | directory
+                    t/day=*/             | t/day=1/_SUCCESS         | marker
+                    t/*/                 | t/_temporary/a.csv       | marker
+                    t/*/_delta_log/      | t/a/_delta_log/0.json    | read
                     t/**                 | t/_part-0-0.in-progress  | marker
                     t/**                 | t/_part-0-0.pending      | marker
                     t/**                 | t/x/_orc_acid_version    | marker
@@ -102,6 +109,35 @@ final class FileSelectionTest {
                     """)
     void anUnderscoreIsDoubtfulUnlessTheAddressHasIt(String address, String name, boolean doubt) {
         assertThat(FileSelection.of(address).unnamedUnderscores().test(name)).isEqualTo(doubt);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "*.csv", "**", "**/*.csv", "**/a.csv", "*/", "?s.csv", "**.csv"})
+    void theRemedyForUnderscoresSelectsTheSameFiles(String pattern) {
+        FileSelection before = FileSelection.of("t/" + pattern);
+        FileSelection after = FileSelection.of(before.withUnderscores());
+        for (String directory : List.of("t/", "t/x/", "t/_u/", "t/_u/x/", "t/_temporary/")) {
+            for (String file : List.of("a.csv", "_s.csv", "_SUCCESS", ".a.csv", "_b.txt")) {
+                String name = directory + file;
+                assertThat(after.skipped(name).isEmpty())
+                        .as(name)
+                        .isEqualTo(before.skipped(name).isEmpty());
+                assertThat(after.unnamedUnderscores()).rejects(name);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ada@example.org.pdf, …@….pdf",
+        "to ada%40example.org/, …@….org/",
+        "a/ada@example.org 1/b.csv, a/…@…/b.csv",
+        "march.CSV, march.CSV"
+    })
+    void aReportHasNoEmailAddress(String name, String recorded) {
+        UnreadFiles.Collector all = new UnreadFiles.Collector();
+        all.add(new Entry(name, Reason.UNMATCHED));
+        assertThat(all.result().files().getFirst().name()).isEqualTo(recorded);
     }
 
     /** Earlier releases used Java's matcher. No directory of a match may be skipped, either. */

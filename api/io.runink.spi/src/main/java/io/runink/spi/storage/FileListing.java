@@ -3,6 +3,7 @@ package io.runink.spi.storage;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.RuninkException;
 import io.runink.api.files.FileSelection;
+import io.runink.api.files.FileSelection.Doubt;
 import io.runink.api.files.UnreadFiles;
 import io.runink.api.files.UnreadFiles.Entry;
 import io.runink.api.files.UnreadFiles.Reason;
@@ -12,16 +13,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a URI. As for local files, it is tried as a file, then as a directory, then as a
  * pattern.
  *
  * @param files the selected files, sorted by name
- * @param doubtful the test of {@link FileSelection#unnamedUnderscores}
+ * @param selection the rules that have selected them; null if the URI names one file
+ * @param doubt null if the URI is probably what its author meant
+ * @param links the number of links to directories that may have selected files
  */
-record FileListing(List<StoredFile> files, UnreadFiles unread, Predicate<String> doubtful) {
+record FileListing(
+        List<StoredFile> files,
+        UnreadFiles unread,
+        @Nullable FileSelection selection,
+        @Nullable Doubt doubt,
+        int links) {
 
     /** Each file uses about 300 bytes of a slice's memory. */
     private static final int FILES_MAX = 100_000;
@@ -55,7 +63,7 @@ record FileListing(List<StoredFile> files, UnreadFiles unread, Predicate<String>
                 },
                 special -> searches.forEach(it -> it.addSpecial(special)));
         if (!exact.isEmpty()) {
-            return new FileListing(exact, UnreadFiles.NONE, _ -> false);
+            return new FileListing(exact, UnreadFiles.NONE, null, null, 0);
         }
         if (directory.exists || !address.wild()) {
             return directory.result();
@@ -82,7 +90,9 @@ record FileListing(List<StoredFile> files, UnreadFiles unread, Predicate<String>
         private final List<StoredFile> files = new ArrayList<>();
         private final UnreadFiles.Collector unread = new UnreadFiles.Collector();
         private boolean exists;
+        private boolean belowMatch;
         private int neighbors;
+        private int links;
 
         Search(FileSelection selection, String uri) {
             this.selection = selection;
@@ -94,13 +104,20 @@ record FileListing(List<StoredFile> files, UnreadFiles unread, Predicate<String>
                 return;
             }
             exists = true;
-            selection.skipped(file.name()).ifPresentOrElse(unread::add, () -> select(file));
+            selection.skipped(file.name()).ifPresentOrElse(this::skip, () -> select(file));
+        }
+
+        private void skip(Entry entry) {
+            unread.add(entry);
+            belowMatch = belowMatch || (files.isEmpty() && selection.belowMatch(entry));
         }
 
         void addSpecial(String name) {
             if (name.startsWith(selection.directory())) {
                 String within = name.substring(selection.directory().length());
-                unread.add(selection.skipped(name).orElse(new Entry(within, Reason.SPECIAL)));
+                Entry entry = selection.skipped(name).orElse(new Entry(within, Reason.SPECIAL));
+                skip(entry);
+                links += entry.reason() == Reason.SPECIAL && name.endsWith("/") ? 1 : 0;
             }
         }
 
@@ -147,7 +164,12 @@ record FileListing(List<StoredFile> files, UnreadFiles unread, Predicate<String>
 
         FileListing result() {
             files.sort(Comparator.comparing(StoredFile::name, FileSelection.ORDER));
-            return new FileListing(files, unread.result(), selection.unnamedUnderscores());
+            int start = selection.directory().length();
+            Doubt doubt =
+                    selection
+                            .doubt(files, it -> it.name().substring(start), belowMatch)
+                            .orElse(null);
+            return new FileListing(files, unread.result(), selection, doubt, links);
         }
     }
 }

@@ -27,7 +27,11 @@ public enum StorageError implements ErrorCode {
     /** It is unclear whether a file without a header has the columns of its directories. */
     FIELDS_AMBIGUOUS("RNK-STORAGE-010"),
     /** A warning: a remote file is read although its name starts with an underscore. */
-    UNDERSCORE("RNK-STORAGE-011");
+    UNDERSCORE("RNK-STORAGE-011"),
+    /** A warning: a pattern matches directories where its author may have meant files. */
+    DIRECTORIES("RNK-STORAGE-012"),
+    /** A warning: a remote source has skipped a link to a directory. */
+    LINKS("RNK-STORAGE-013");
 
     private final String code;
 

@@ -13,6 +13,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class FileListingTest {
 
@@ -61,12 +63,19 @@ final class FileListingTest {
     }
 
     private static int compare(Path folder, Storage storage, String address) throws IOException {
-        DatasetFiles.Found local = DatasetFiles.find(folder.resolve(address).normalize());
+        Path path = folder.resolve(DatasetFiles.keepingSlash(address)).normalize();
+        DatasetFiles.Found local = DatasetFiles.find(path);
         FileListing remote = FileListing.of(storage, "s3://host:1/t/" + address);
         assertThat(remote.files().stream().map(it -> folder.resolve(it.name().substring(2))))
                 .as("%s in %s", address, folder)
                 .isEqualTo(local.files());
         assertThat(remote.unread()).as("%s in %s", address, folder).isEqualTo(local.unread());
+        assertThat(remote.doubt()).as("%s in %s", address, folder).isEqualTo(local.doubt());
+        local.files().stream()
+                .filter(_ -> address.endsWith("/") && DatasetFiles.pattern(path))
+                .findAny()
+                .ifPresent(it ->
+                        assertThat(DatasetOverlap.byName("csv://" + it)).accepts("csv://" + path));
 
         for (StoredFile file : remote.files()) {
             assertThat(
@@ -94,7 +103,7 @@ final class FileListingTest {
             address.append(i == 0 ? "" : pick(random, SEPARATORS));
             address.append(pattern(random, names[i], 3));
         }
-        boolean wild = FilePattern.of(address.toString()).wild() && !path.matches(".*[*\\[].*");
+        boolean wild = address.toString().matches(".*[*?].*") && !path.matches(".*[*\\[].*");
         return address + (wild && random.nextInt(5) == 0 ? "/" : "");
     }
 
@@ -122,6 +131,38 @@ final class FileListingTest {
 
     private static String pick(Random random, List<String> all) {
         return all.get(random.nextInt(all.size()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    day=*/      ; day=1/a.csv day=2/b.csv ;
+                    day=[1]/    ; day=1/a.csv             ;
+                    day={1,3}/  ; day=1/a.csv             ;
+                    **/h=?/     ; day=2/h=1/c.csv         ;
+                    *.csv/      ; top.csv                 ;
+                    */          ; day=1/a.csv day=2/b.csv top.csv ; both files and directories
+                    day=*       ; ''                      ; directories but no files
+                    **/h=*      ; ''                      ; directories but no files
+                    lake/       ; ''                      ; directories but no files
+                    lake/*.csv  ; ''                      ;
+                    """)
+    void aPatternThatMatchesDirectoriesReadsThemOrSaysSo(String address, String files, String doubt)
+            throws IOException {
+        MemoryStorage storage = new MemoryStorage();
+        for (String name :
+                List.of("top.csv", "day=1/a.csv", "day=2/b.csv", "day=2/h=1/c.csv", "lake/x/d")) {
+            Files.createDirectories(root.resolve(name).getParent());
+            Files.writeString(root.resolve(name), "");
+            storage.put("t/" + name, "");
+        }
+        compare(root, storage, address);
+        FileListing listing = FileListing.of(storage, "s3://host:1/t/" + address);
+        assertThat(listing.files().stream().map(it -> it.name().substring(2)))
+                .containsExactly(files.isEmpty() ? new String[0] : files.split(" ", -1));
+        assertThat(String.valueOf(listing.doubt())).contains(String.valueOf(doubt));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.runink.api.dag.Placeholders;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.files.FileSelection.Doubt;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
@@ -330,9 +331,17 @@ final class DatasetResolver {
                         + "', expected "
                         + (pattern ? "a pattern that matches at least one file" : "a readable file")
                         + (found.files().isEmpty() ? found.unread().clause() : ""),
-                found.files().isEmpty() && !found.unread().files().isEmpty()
-                        ? "check the path; '**/' in a pattern includes subdirectories"
-                        : "check the path, or generate a file with 'runi synth'");
+                remedy(found));
+    }
+
+    private static String remedy(DatasetFiles.Found found) {
+        if (!found.files().isEmpty() || found.unread().files().isEmpty()) {
+            return "check the path, or generate a file with 'runi synth'";
+        }
+        Doubt doubt = found.doubt();
+        return doubt == null
+                ? "check the path; '**/' in a pattern includes subdirectories"
+                : doubt.remedy();
     }
 
     private static Problem same(String path, String use, String conflict) {

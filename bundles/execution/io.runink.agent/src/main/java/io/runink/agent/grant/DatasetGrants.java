@@ -11,6 +11,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
+import io.runink.api.files.FileSelection.Doubt;
 import io.runink.api.files.UnreadFiles;
 import io.runink.api.origin.InputFile;
 import io.runink.api.plan.Assignment;
@@ -25,6 +26,7 @@ import io.runink.json.Json;
 import io.runink.posix.OpenMode;
 import io.runink.posix.Ownership;
 import io.runink.posix.Posix;
+import io.runink.spi.storage.StorageError;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -208,6 +210,12 @@ final class DatasetGrants {
     private List<Path> list(Node node, Path path) {
         DatasetFiles.Found found = DatasetFiles.find(path);
         skipped.put(node.name(), found.unread());
+        Doubt doubt = found.doubt();
+        if (doubt != null) {
+            newFiles.warn(
+                    StorageError.DIRECTORIES.problem(
+                            "source '" + node.name() + "' " + doubt.problem(), doubt.remedy()));
+        }
         return found.files();
     }
 

@@ -51,6 +51,10 @@ public final class ModifiedFileFilter {
         return warnings;
     }
 
+    void warn(Problem warning) {
+        warnings.add(warning);
+    }
+
     /** Returns whether a source reads only new files in this run. */
     boolean selects(String source) {
         return from.containsKey(source) && source(source).readsNewFiles();

@@ -93,6 +93,7 @@ final class Claims {
                                         ConnectorDescriptor.AGAIN,
                                         RunAttributes.of(assignment).rereads())
                                 .with(DatasetFiles.COLUMNS_BELOW, bases(assignment, archive.dag()))
+                                .with(DatasetFiles.COLUMNS_CHOSEN, chosen(archive.dag()))
                                 .with(ChangeConnector.WAIT, waits(assignment, archive.dag())),
                         assignment.plan().crossings()),
                 grants.of(plan).stream().map(Grants.Grant::endpoint).toList(),
@@ -126,6 +127,12 @@ final class Claims {
             }
         }
         return bases;
+    }
+
+    private static Map<String, String> chosen(Dag dag) {
+        return dag.nodes(Node.Source.class)
+                .filter(it -> it.options().containsKey(DatasetFiles.COLUMNS_BELOW))
+                .collect(Collectors.toMap(Node::name, _ -> "true"));
     }
 
     /** Returns how long each source of a continuous run may wait for its first row. */

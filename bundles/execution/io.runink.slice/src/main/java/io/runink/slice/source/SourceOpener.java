@@ -59,11 +59,13 @@ public record SourceOpener(
         InputStream input =
                 FormatInput.of(
                         connector.service(), file.uri(), file.input(), node.options(), columns);
+        boolean chosen = node.options().containsKey(DatasetFiles.COLUMNS_CHOSEN);
         return StoredRows.of(
                 columns,
                 contract,
                 catalogue() ? "" : name,
-                (column, one, other) -> canonical(column, one).equals(canonical(column, other)),
+                (column, one, other) ->
+                        chosen || canonical(column, one).equals(canonical(column, other)),
                 it -> reader(context(file.uri(), input, it)));
     }
 

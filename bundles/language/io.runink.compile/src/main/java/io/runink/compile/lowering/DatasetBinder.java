@@ -1,5 +1,6 @@
 package io.runink.compile.lowering;
 
+import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
@@ -45,7 +46,9 @@ public final class DatasetBinder {
                 Node bound =
                         new Node.Source(
                                 it.name(),
-                                address(it.uri(), it.options(), connector),
+                                connector.filter(ConnectorDescriptor::remote).isPresent()
+                                        ? address(it.uri(), it.options(), connector)
+                                        : DatasetFiles.keepingSlash(it.uri()),
                                 it.contract(),
                                 it.enforced(),
                                 options(it.options(), connector, "source", tag));
