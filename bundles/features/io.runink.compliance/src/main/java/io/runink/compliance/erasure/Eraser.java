@@ -187,6 +187,8 @@ final class Eraser {
                     String condition = rows.conditions().getOrDefault(dataset, "");
                     left.add(new Erasure.Left(dataset, 0, List.of(), why, condition));
                 });
+        UnsearchedDatasets.inRecords(context, key, erasure.herd())
+                .forEach((place, why) -> left.add(Erasure.Left.unsearched(place, why)));
         // Stored, because this erasure has not covered them even if they become available later.
         all.missing()
                 .forEach(it -> left.add(Erasure.Left.unsearched(it, SignedReport.WHY_MISSING)));

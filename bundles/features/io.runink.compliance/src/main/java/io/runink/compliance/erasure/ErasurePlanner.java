@@ -239,6 +239,7 @@ public record ErasurePlanner(
                 new TreeMap<>(
                         query.certify() ? text.unresolved(erasures(text.key())) : text.current());
         gaps.putAll(rows.unsearched());
+        gaps.putAll(UnsearchedDatasets.inRecords(context, text.key(), query.subject().herd()));
         return gaps;
     }
 

@@ -6,13 +6,14 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.file.RecordedNames;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.run.RunFilter;
+import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +64,7 @@ record UnsearchedDatasets(
                                     (distinctive || !it.has(Change.COMPUTED))
                                             && key.matches(labels, it))
                     && DatasetFiles.of(Path.of(dataset.name(), "**")).stream()
-                            .filter(it -> decoded(it).contains(name))
+                            .filter(it -> RecordedNames.decoded(it.toString()).contains(name))
                             .anyMatch(it -> holds.reason(by, sink, DatasetName.of(it)).isEmpty())) {
                 unsearched.put(
                         dataset.uri(),
@@ -72,10 +73,10 @@ record UnsearchedDatasets(
         }
     }
 
-    private static String decoded(Path file) {
-        String escaped =
-                file.toString().replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
-        return URLDecoder.decode(escaped, StandardCharsets.UTF_8);
+    /** Returns the gap for run records that have the key. It reads the whole history. */
+    static Map<String, String> inRecords(ServiceContext context, SubjectKey key, String herd) {
+        RunFilter runs = RunFilter.ALL.where(it -> herd.isEmpty() || it.herd().equals(herd));
+        return RecordedNames.gaps(key.value(), new PastRuns(context).select(runs));
     }
 
     private void addCondition(PipelineRun by, Node node, LegalHolds holds) {
