@@ -3,9 +3,11 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.api.dag.DatasetFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +53,7 @@ final class LocalDirectoriesIT {
     }
 
     @Test
-    void previewsGeneratedPipelinesAndEnginesHaveTheColumns() throws IOException {
+    void allCommandsAndEnginesFindTheSameFilesAndColumns() throws IOException {
         assertThat(herd.run("head", "teams/**/*.csv").exits(0).out())
                 .contains("dept", "p1")
                 .doesNotContain("site ");
@@ -67,23 +69,17 @@ final class LocalDirectoriesIT {
         runi.run("engine", "add", "directories", "local:1", "--staging", staging).exits(0);
         herd.complete("a.dsl", "--on", "directories");
         assertThat(rows("out.csv")).containsExactly("p1,a,1", "p2,b,2");
-    }
-
-    @Test
-    void aRunReportsUnreadFilesWithoutAWarning() throws IOException {
-        runi.write("teams/dept=b/1.CSV", "id,size\np3,3\n");
-        scenario(TEAMS, OUT);
-        JsonNode report = herd.complete("a.dsl");
-        assertThat(rows("out.csv")).containsExactly("p1,a,1", "p2,b,2");
-        assertThat(report.path("warnings")).isEmpty();
-        String run = report.path("run").asText();
-        assertThat(runi.run("runs", "show", run).exits(0).out())
-                .contains("'dept=b/1.CSV' (unmatched), '_SUCCESS' (marker)");
 
         scenario(TEAMS.replace("**/*.csv", ""), OUT);
         assertThat(herd.run("run", "--scenario", "a.dsl").err())
-                .contains("RNK-CONTROL-003", "(directory: 2, marker: 1)", "'**/'")
+                .contains("RNK-CONTROL-003", "(directory: 2, marker: 1)", "append '/**'")
                 .doesNotContain("dept=a");
+
+        runi.write(
+                "wait.dsl",
+                "@timeout(1s)\nScenario: Wait\n  @task(\"wait\", file=\"teams/dept*\")\n");
+        assertThat(herd.run("run", "--scenario", "wait.dsl").err())
+                .contains("exceeded its timeout", "'dept=a' matches, but is a directory");
     }
 
     @Test
@@ -95,28 +91,45 @@ final class LocalDirectoriesIT {
                 @Contract(id = "team-row", version = "1.0.0")
                 @Label(name = "personal-data", value = "none")
                 record Row(String id, java.time.LocalDate day, int size) {}
+                @Contract(id = "team-moved", version = "1.0.0")
+                @Label(name = "personal-data", value = "none")
+                record Moved(String id, java.time.LocalDate day, int size) {}
                 """);
         runi.write("in/day=2026-01-31/size=01/0.csv", "id,day,size\np1,31.01.2026,1\n");
         scenario(
                 "@source(\"csv://in/**\", contract=\"Row\", dates=\"dd.MM.yyyy\")",
                 "@sink(\"parquet://lake/\", mode=\"append\", partition=[\"day\", \"size\"])");
         assertThat(herd.complete("a.dsl").path("warnings")).isEmpty();
-        scenario("@source(\"parquet://lake/**/*.parquet\", contract=\"Row\")", OUT);
-        assertThat(herd.complete("a.dsl").path("warnings")).isEmpty();
-        assertThat(rows("out.csv")).containsExactly("p1,2026-01-31,1");
+        Path written = DatasetFiles.of(runi.folder().resolve("lake/**")).getFirst();
+        Path moved = Files.createDirectories(runi.folder().resolve("moved/day=2026-02-01/size=1"));
+        Files.copy(written, moved.resolve("0.parquet"));
+        List<String> sources =
+                List.of(
+                        "lake/**/*.parquet\", contract=\"Row\"",
+                        "moved/**\", contract=\"Moved\"",
+                        "moved/**\", contract=\"Row\", columns-below=\".\"",
+                        "moved/**\", contract=\"Row\", columns-below=\"none\"",
+                        "moved/day=*\", contract=\"Row\", since=\"modified\"");
+        List<String> tags = new ArrayList<>();
+        for (int i = 0; i < sources.size(); i++) {
+            String end = sources.get(i).contains("since=") ? "/\", mode=\"append\"" : ".csv\"";
+            tags.add("@source(\"parquet://%s, name=\"in%d\")".formatted(sources.get(i), i));
+            tags.add("@sink(\"csv://%d%s, from=\"in%d\")".formatted(i, end, i));
+        }
+        scenario(tags.toArray(String[]::new));
 
-        Path lake = runi.folder().resolve("lake");
-        Files.move(lake.resolve("day=2026-01-31"), lake.resolve("day=2026-02-01"));
-        assertThat(herd.complete("a.dsl").path("warnings").toString())
-                .contains("RNK-STORAGE-009", "'day=…'", "columns-below")
-                .doesNotContain("'size=…'");
-        assertThat(rows("out.csv")).containsExactly("p1,2026-02-01,1");
+        JsonNode warnings = herd.complete("a.dsl").path("warnings");
+        assertThat(warnings.findValuesAsText("code"))
+                .containsExactlyInAnyOrder("RNK-STORAGE-009", "RNK-STORAGE-012");
+        assertThat(warnings.toString()).contains("'day=…'", "'Moved'", "columns-below", "'in4'");
+        assertThat(List.of(rows("0.csv"), rows("3.csv"))).containsOnly(List.of("p1,2026-01-31,1"));
+        assertThat(List.of(rows("1.csv"), rows("2.csv"))).containsOnly(List.of("p1,2026-02-01,1"));
     }
 
     @Test
     void anIncrementalSourceAndItsReplayHaveTheColumns() throws IOException {
         scenario(
-                TEAMS.replace(")", ", since=\"modified\")"),
+                TEAMS.replace("**/*.csv", "dept=*/").replace(")", ", since=\"modified\")"),
                 "@sink(\"csv://out/\", mode=\"append\")",
                 "@dlq(\"json://rejected/\", mode=\"append\")");
         herd.complete("a.dsl");
@@ -132,9 +145,18 @@ final class LocalDirectoriesIT {
     }
 
     @Test
-    void anErasureReadsAnOutputAsItIsStored() throws IOException {
+    void anErasureReadsAnOutputAsItIsStoredAndSearchesTheNamesOfUnreadFiles() throws IOException {
+        runi.write("teams/dept=b/C-10042.CSV", "id,size\np3,3\n");
+        runi.write("teams/ada@example.org.pdf", "");
         scenario(TEAMS, "@sink(\"parquet://id=all/dept=every/out.parquet\")");
-        herd.complete("a.dsl");
+        JsonNode report = herd.complete("a.dsl");
+        assertThat(report.path("warnings")).isEmpty();
+        assertThat(runi.run("runs", "show", report.path("run").asText()).exits(0).out())
+                .contains("'dept=b/C-10042.CSV' (unmatched), '_SUCCESS' (marker)", "'…@….pdf'");
+        JsonNode named = herd.run("compliance", "erase", "C-10042", "--certify", "--json").json();
+        assertThat(named.path("erased").asBoolean(true)).isFalse();
+        assertThat(named.path("unsearched").toString()).contains("run records");
+
         assertThat(herd.run("compliance", "find", "p1", "--json").out()).contains("out.parquet");
         Files.delete(runi.folder().resolve("teams/dept=a/0.csv"));
         JsonNode plan = herd.run("compliance", "erase", "p1", "--request", "--json").json();
@@ -143,14 +165,5 @@ final class LocalDirectoriesIT {
         scenario("@source(\"parquet://id=all/**\", contract=\"Row\", columns-below=\"none\")", OUT);
         herd.complete("a.dsl");
         assertThat(rows("out.csv")).containsExactly("p2,b,2");
-    }
-
-    @Test
-    void aWaitThatTimesOutSaysWhatMatched() throws IOException {
-        runi.write(
-                "wait.dsl",
-                "@timeout(1s)\nScenario: Wait\n  @task(\"wait\", file=\"teams/dept*\")\n");
-        assertThat(herd.run("run", "--scenario", "wait.dsl").err())
-                .contains("exceeded its timeout", "'dept=a' matches, but is a directory");
     }
 }

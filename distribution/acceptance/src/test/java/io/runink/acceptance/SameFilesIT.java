@@ -13,11 +13,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,16 +34,8 @@ final class SameFilesIT {
      *
      * @param files the table of each file as CSV; empty for a marker
      * @param unread the first unread file in the report; empty for none
-     * @param local the codes of the warnings about a local directory
-     * @param remote those about a remote one
      */
-    private record Layout(
-            String address,
-            Map<String, String> files,
-            String rows,
-            String unread,
-            String local,
-            String remote) {}
+    private record Layout(String address, Map<String, String> files, String rows, String unread) {}
 
     private static final List<Layout> LAYOUTS =
             List.of(
@@ -60,9 +53,7 @@ final class SameFilesIT {
                                     "old/c",
                                     "id\n9"),
                             "1,x,a 2,y,b",
-                            "old/",
-                            "",
-                            "RNK-STORAGE-011"),
+                            "old/"),
                     new Layout(
                             "**/p*",
                             Map.of(
@@ -73,9 +64,7 @@ final class SameFilesIT {
                                     "_temporary/0/p",
                                     "id\n9"),
                             "1,x,a 2,y,b",
-                            "_temporary/",
-                            "",
-                            ""),
+                            "_temporary/"),
                     new Layout(
                             "day=*/**/*",
                             Map.of(
@@ -84,16 +73,12 @@ final class SameFilesIT {
                                     "day=__HIVE_DEFAULT_PARTITION__/city=b%2Fc/p",
                                     "id\n2"),
                             "1,1,a 2,,b/c",
-                            "",
-                            "",
                             ""),
                     new Layout(
-                            "day=7/other=1/p",
+                            "day=7/other=?/",
                             Map.of("day=7/other=1/p", "id,day,city\n1,overridden,a"),
                             "1,7,a",
-                            "",
-                            "RNK-STORAGE-009",
-                            "RNK-STORAGE-010"));
+                            ""));
 
     private static final List<String> FORMATS =
             List.of("csv", "headerless", "json", "parquet", "xlsx", "sqlite", "duckdb");
@@ -105,9 +90,11 @@ final class SameFilesIT {
     private static LeasedServer server;
     private static FileStores stores;
     private static TestHerd herd;
+    private static Connection duckdb;
 
     @BeforeAll
     static void start() throws Exception {
+        duckdb = DriverManager.getConnection("jdbc:duckdb:");
         server = LeasedServer.acquire();
         stores = new FileStores(server.in(Files.createDirectory(folder.resolve("workspace"))));
         herd = stores.herd();
@@ -123,7 +110,8 @@ final class SameFilesIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() throws IOException, SQLException {
+        duckdb.close();
         server.close();
         stores.close();
     }
@@ -132,12 +120,13 @@ final class SameFilesIT {
     private static JsonNode run(List<String> sources) throws IOException {
         StringBuilder scenario = new StringBuilder("@contract(\"Row.java\")\nScenario: Same\n");
         for (int i = 0; i < sources.size(); i++) {
+            String end = sources.get(i).contains("since=") ? "/\", mode=\"append\"" : ".csv\"";
             scenario.append(
                     """
                       @source(%s, contract="Row", name="in%2$d")
-                      @sink("csv://out/%2$d.csv", from="in%2$d", name="out%2$d")
+                      @sink("csv://out/%2$d%3$s, from="in%2$d", name="out%2$d")
                     """
-                            .formatted(sources.get(i), i));
+                            .formatted(sources.get(i), i, end));
         }
         herd.runi().write("same.dsl", scenario.toString());
         JsonNode report = herd.complete("same.dsl");
@@ -150,41 +139,71 @@ final class SameFilesIT {
         return Files.readAllLines(file).stream().skip(1).toList();
     }
 
+    /** One run for each store reads all formats in all layouts. */
     @Test
     void everyStoreReadsEveryFormatInEveryLayout() throws Exception {
-        for (Layout layout : LAYOUTS) {
-            String root = "layout" + LAYOUTS.indexOf(layout) + "/";
-            for (String format : FORMATS) {
+        record Case(Layout layout, String format, String address) {}
+        List<Case> cases = new ArrayList<>();
+        for (String format : FORMATS) {
+            Map<String, byte[]> contents = new HashMap<>();
+            for (Layout layout : LAYOUTS) {
+                String root = "layout" + LAYOUTS.indexOf(layout) + "/" + format + "/";
+                cases.add(new Case(layout, format, root + layout.address()));
                 for (Map.Entry<String, String> file : layout.files().entrySet()) {
-                    stores.put(root + format + "/" + file.getKey(), bytes(format, file.getValue()));
+                    if (!contents.containsKey(file.getValue())) {
+                        contents.put(file.getValue(), bytes(format, file.getValue()));
+                    }
+                    stores.put(root + file.getKey(), contents.get(file.getValue()));
                 }
-            }
-            for (String store : FileStores.ALL) {
-                JsonNode report =
-                        run(
-                                FORMATS.stream()
-                                        .map(it ->
-                                                source(
-                                                        store,
-                                                        it,
-                                                        root + it + "/" + layout.address()))
-                                        .toList());
-                for (int i = 0; i < FORMATS.size(); i++) {
-                    String place = store + " " + FORMATS.get(i) + " " + layout.address();
-                    assertThat(String.join(" ", rows(i))).as(place).isEqualTo(layout.rows());
-                    assertThat(report.at("/inputs/" + i + "/unread/files/0/name").asText())
-                            .as(place)
-                            .isEqualTo(layout.unread());
-                }
-                assertThat(
-                                String.join(
-                                        " ",
-                                        new TreeSet<>(
-                                                report.path("warnings").findValuesAsText("code"))))
-                        .as(store + " " + layout.address())
-                        .isEqualTo(store.equals("local") ? layout.local() : layout.remote());
             }
         }
+        for (String store : FileStores.ALL) {
+            JsonNode report =
+                    run(
+                            cases.stream()
+                                    .map(it -> source(store, it.format(), it.address()))
+                                    .toList());
+            for (int i = 0; i < cases.size(); i++) {
+                Layout layout = cases.get(i).layout();
+                String place = store + " " + cases.get(i).address();
+                assertThat(String.join(" ", rows(i))).as(place).isEqualTo(layout.rows());
+                assertThat(report.at("/inputs/" + i + "/unread/files/0/name").asText())
+                        .as(place)
+                        .isEqualTo(layout.unread());
+            }
+            // The first layout has an underscore, and the last one overrides a value.
+            assertThat(report.path("warnings"))
+                    .extracting(it ->
+                            it.path("code").asText()
+                                    + it.path("message")
+                                            .asText()
+                                            .replaceAll(".*(layout\\d).*|.+", " $1"))
+                    .as(store)
+                    .hasSameElementsAs(
+                            store.equals("local")
+                                    ? List.of("RNK-STORAGE-009 ")
+                                    : List.of(
+                                            "RNK-STORAGE-011 layout0", "RNK-STORAGE-010 layout3"));
+        }
+    }
+
+    @Test
+    void linksAndEmptySelectionsAreReportedAndTheRemediesWork() throws Exception {
+        put("links/", "day=1/_a.csv");
+        Files.createSymbolicLink(stores.local("links/day=2"), Path.of("day=1"));
+        Stream<String> addresses =
+                Stream.of("*/{_*,*}.csv", "day=2/{_*,*}", "day=1/**/{_*/,}?a.csv", "day=*");
+        List<String> sources =
+                new ArrayList<>(
+                        addresses.map(it -> stores.source("sftp", "csv", "links/" + it)).toList());
+        sources.add(sources.removeLast() + ", since=\"modified\"");
+
+        JsonNode report = run(sources);
+
+        assertThat(report.path("warnings").findValuesAsText("code"))
+                .containsExactlyInAnyOrder("RNK-STORAGE-012", "RNK-STORAGE-013");
+        assertThat(report.at("/inputs/0/unread/files/0/name").asText()).isEqualTo("day=2/");
+        assertThat(List.of(rows(0), rows(1), rows(2))).allMatch(it -> it.size() == 1);
     }
 
     private static String source(String store, String format, String address) {
@@ -216,15 +235,17 @@ final class SameFilesIT {
             case "xlsx" -> SourceLayout.FIRST_SHEET.write(scratch, "t", table);
             case "sqlite" -> SourceLayout.TABLE.write(scratch, "t", table);
             case "parquet" -> duckdb("COPY (%s) TO '%s'".formatted(rows, file));
-            default -> duckdb("ATTACH '%s'; CREATE TABLE t.people AS %s".formatted(file, rows));
+            default ->
+                    duckdb(
+                            "ATTACH '%s' (BLOCK_SIZE 16384); CREATE TABLE t.people AS %s; DETACH t"
+                                    .formatted(file, rows));
         }
         return Files.readAllBytes(file);
     }
 
     private static List<String> duckdb(String sql) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement()) {
+        try (Statement statement = duckdb.createStatement()) {
             if (statement.execute(sql)) {
                 try (ResultSet rows = statement.getResultSet()) {
                     while (rows.next()) {
@@ -246,7 +267,7 @@ final class SameFilesIT {
         Random random = new Random(seed);
         String root = "seed" + seed + "/";
         List<String> paths = new ArrayList<>();
-        for (int i = 0; i < 25; i++) {
+        for (int i = 0; i < (Sample.LONG ? 25 : 12); i++) {
             paths.add(directory(random) + pick(random, NAMES) + ".csv");
             put(root, paths.getLast());
         }
