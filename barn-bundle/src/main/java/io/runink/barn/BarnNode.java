@@ -2,11 +2,15 @@ package io.runink.barn;
 
 import io.runink.api.access.Authorizer;
 import io.runink.api.command.KernelInfo;
+import io.runink.api.command.ServiceLookup;
 import io.runink.api.error.RuninkException;
+import io.runink.api.plugin.Plugins;
+import io.runink.api.scheme.Schemes;
 import io.runink.barn.link.Responders;
 import io.runink.barn.ratis.RatisFailures;
 import io.runink.barn.state.decision.BarnError;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,7 @@ public final class BarnNode {
 
     private final Path folder;
     private final Authorizer authorizer;
+    private final Schemes schemes;
     private final ComponentContext context;
     private final Thread opening;
     private final CountDownLatch released = new CountDownLatch(1);
@@ -52,8 +57,14 @@ public final class BarnNode {
     public BarnNode(
             @Reference KernelInfo kernel,
             @Reference Authorizer authorizer,
+            @Reference ServiceLookup lookup,
             ComponentContext context) {
         this.authorizer = authorizer;
+        // The Barn starts without waiting for the plugins. They exist before any run ends.
+        this.schemes =
+                scheme ->
+                        lookup.await(Plugins.class, Duration.ZERO)
+                                .flatMap(it -> it.schemes().declared(scheme));
         this.folder = kernel.home().resolve("barn");
         this.context = context;
         this.opening = Thread.ofPlatform().name("barn-start").daemon().unstarted(this::open);
@@ -65,7 +76,7 @@ public final class BarnNode {
         RaftBarn barn = null;
         Opened result;
         try {
-            barn = RaftBarn.start(folder, authorizer, responders);
+            barn = RaftBarn.start(folder, authorizer, responders, schemes);
             if (barn.clustered() && !became(new Opened.Waiting(barn))) {
                 barn.close();
                 return;

@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
+import io.runink.api.scheme.Schemes;
 import io.runink.barn.cluster.Membership;
 import io.runink.barn.commit.ForwardedCommands;
 import io.runink.barn.commit.GroupCommit;
@@ -73,7 +74,8 @@ final class RaftBarn implements Barn, AutoCloseable {
             RaftNode node,
             Authorizer authorizer,
             SignedDecisionLog log,
-            Responders responders) {
+            Responders responders,
+            Schemes schemes) {
         this.authorizer = authorizer;
         this.log = log;
         this.changes = changes;
@@ -82,7 +84,7 @@ final class RaftBarn implements Barn, AutoCloseable {
         this.members = new Members(node, folder);
         this.versions = new NodeVersions(members::others, node.link()::ask);
         IntPredicate supported = version -> !clustered() || versions.supported(version);
-        var gate = new PolicyEnforcement(authorizer, InstantSource.system(), supported);
+        var gate = new PolicyEnforcement(authorizer, InstantSource.system(), supported, schemes);
         this.commits = new GroupCommit(new Log(), gate, TIMEOUT);
         // Save every change: a node that discards its files needs the other members' addresses.
         machine.onMembersChanged(_ -> {
@@ -158,7 +160,7 @@ final class RaftBarn implements Barn, AutoCloseable {
      * @throws RuninkException if the Barn cannot be opened
      */
     static RaftBarn open(Path folder, Authorizer authorizer) {
-        RaftBarn barn = start(folder, authorizer, new Responders());
+        RaftBarn barn = start(folder, authorizer, new Responders(), Schemes.RELEASED);
         try {
             barn.awaitLeader();
             return barn;
@@ -178,7 +180,8 @@ final class RaftBarn implements Barn, AutoCloseable {
      * @param responders the handlers for requests from other nodes
      * @throws RuninkException if the Barn cannot start
      */
-    static RaftBarn start(Path folder, Authorizer authorizer, Responders responders) {
+    static RaftBarn start(
+            Path folder, Authorizer authorizer, Responders responders, Schemes schemes) {
         // The first serialization loads about 500 classes, so warm it up on another core.
         Thread.ofPlatform()
                 .name("barn-warm")
@@ -199,7 +202,8 @@ final class RaftBarn implements Barn, AutoCloseable {
                                 machine::state,
                                 leaves,
                                 folder.resolve("ledger").resolve("signing.key")),
-                        responders);
+                        responders,
+                        schemes);
         barn.commits.start();
         if (barn.clustered()) {
             barn.identity().start();

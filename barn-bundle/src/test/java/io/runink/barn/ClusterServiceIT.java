@@ -44,7 +44,14 @@ final class ClusterServiceIT {
                                     }
                                     return null;
                                 });
-        BarnNode node = new BarnNode(kernel, Samples.POLICIES, context);
+        ServiceLookup nothing =
+                new ServiceLookup() {
+                    @Override
+                    public <T> Optional<T> await(Class<T> type, Duration timeout) {
+                        return Optional.empty();
+                    }
+                };
+        BarnNode node = new BarnNode(kernel, Samples.POLICIES, nothing, context);
         nodes.add(node);
         return new ClusterService(node, kernel);
     }

@@ -12,6 +12,7 @@ import io.runink.api.barn.Fact;
 import io.runink.api.barn.Facts;
 import io.runink.api.error.RuninkException;
 import io.runink.api.node.NodeResponder;
+import io.runink.api.scheme.Schemes;
 import io.runink.barn.cluster.Address;
 import io.runink.barn.cluster.Credentials;
 import io.runink.barn.cluster.Enrollment;
@@ -295,7 +296,8 @@ final class IdentityIT {
     private RaftBarn open(String node) throws IOException, InterruptedException {
         Responders responders = new Responders();
         responders.add(new Echo());
-        RaftBarn barn = RaftBarn.start(folder(node), Samples.POLICIES, responders);
+        RaftBarn barn =
+                RaftBarn.start(folder(node), Samples.POLICIES, responders, Schemes.RELEASED);
         opened.add(barn);
         try {
             barn.awaitLeader();

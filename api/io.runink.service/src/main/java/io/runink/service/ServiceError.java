@@ -52,6 +52,8 @@ public enum ServiceError implements ErrorCode.Declared {
     ENGINE_UNKNOWN("050", ErrorType.USER, ExitStatus.BAD_INPUT),
     ARTIFACT_UNKNOWN("051", ErrorType.USER, ExitStatus.BAD_INPUT),
     FILES_REPEATED("065", ErrorType.USER, ExitStatus.DONE),
+    /** A warning: a deployment writes in a dataset that triggers it, but does not loop. */
+    OWN_OUTPUT("066", ErrorType.USER, ExitStatus.DONE),
     INTERNAL("070", ErrorType.INTERNAL, ExitStatus.DEFECT),
     FILES_MISSING("071", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     KEY_IN_USE("072", ErrorType.EXTERNAL, ExitStatus.REFUSED),

@@ -107,7 +107,7 @@ record Deployer(
     }
 
     private static List<String> written(List<PlannedRun> planned) {
-        return planned.stream().flatMap(it -> it.written().stream()).toList();
+        return planned.stream().flatMap(it -> it.published().stream()).toList();
     }
 
     @Override
@@ -304,7 +304,8 @@ record Deployer(
                                         _ ->
                                                 it.herd().equals(herd.name())
                                                         ? runs.outputs(it, herd)
-                                                        : runs.outputs(it)))
+                                                        : runs.outputs(it)),
+                        planner.plugins().schemes())
                 .refuseCycles(written.keySet());
     }
 

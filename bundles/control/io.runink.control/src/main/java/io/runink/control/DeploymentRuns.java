@@ -83,9 +83,7 @@ record DeploymentRuns(
                         .map(it -> it.partitioned(partition).inPlaceOf(deployment.name(), ""))
                         .toList();
         BarnImage image = store.image();
-        Priority priority =
-                new DownstreamDeployments(awaiting(image).values(), this::outputs)
-                        .priority(start.priority(), outputs(deployment));
+        Priority priority = downstream(image).priority(start.priority(), outputs(deployment));
         return WorkflowPlanner.plan(
                 planner,
                 store,
@@ -128,8 +126,7 @@ record DeploymentRuns(
                 planned.opened(run, now, cause(deployment, start, image)),
                 new QueuedRun(
                                 planner.placed(planned, run, store, image, List.of()),
-                                new DownstreamDeployments(awaiting(image).values(), this::outputs)
-                                        .priority(start.priority(), planned.written()),
+                                downstream(image).priority(start.priority(), planned.published()),
                                 now,
                                 start.until(),
                                 1,
@@ -204,5 +201,10 @@ record DeploymentRuns(
                 kind == RunCause.Kind.HOOK && deployed != null
                         ? deployed.moments().news().caller()
                         : "");
+    }
+
+    private DownstreamDeployments downstream(BarnImage image) {
+        return new DownstreamDeployments(
+                awaiting(image).values(), this::outputs, planner.plugins().schemes());
     }
 }

@@ -3,13 +3,18 @@ package io.runink.control;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.run.Priority;
+import io.runink.api.scheme.Schemes;
 import io.runink.control.error.ControlError;
+import io.runink.support.run.DatasetTriggers;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -18,6 +23,7 @@ final class DownstreamDeployments {
 
     private final List<Deployment> awaiting;
     private final Function<Deployment, Collection<String>> outputs;
+    private final Schemes schemes;
 
     /**
      * Creates the consumer graph of the given deployments.
@@ -25,7 +31,10 @@ final class DownstreamDeployments {
      * @param outputs the absolute URIs that a deployment writes; called only for reached ones
      */
     DownstreamDeployments(
-            Collection<Deployment> deployments, Function<Deployment, Collection<String>> outputs) {
+            Collection<Deployment> deployments,
+            Function<Deployment, Collection<String>> outputs,
+            Schemes schemes) {
+        this.schemes = schemes;
         this.awaiting =
                 deployments.stream().filter(it -> !it.trigger().datasets().isEmpty()).toList();
         this.outputs = outputs;
@@ -46,12 +55,21 @@ final class DownstreamDeployments {
 
     /** Returns the deployments that these datasets trigger, transitively, nearest first. */
     List<Deployment> of(Collection<String> datasets) {
+        return reached(datasets, any((it, uri) -> DatasetTriggers.fires(uri, it, schemes)));
+    }
+
+    /** Follows the deployments whose datasets pass a test against all that has been written. */
+    private List<Deployment> reached(
+            Collection<String> datasets, BiPredicate<List<String>, Set<String>> starts) {
         Map<String, Deployment> reached = new LinkedHashMap<>();
+        Set<String> written = new HashSet<>();
         Deque<Collection<String>> open = new ArrayDeque<>(List.of(datasets));
         while (!open.isEmpty()) {
-            Collection<String> written = open.removeFirst();
+            written.addAll(open.removeFirst());
             for (Deployment each : awaiting) {
-                if (awaits(each, written) && reached.putIfAbsent(each.key(), each) == null) {
+                if (!reached.containsKey(each.key())
+                        && starts.test(each.trigger().datasets(), written)) {
+                    reached.put(each.key(), each);
                     open.addLast(outputs.apply(each));
                 }
             }
@@ -59,11 +77,32 @@ final class DownstreamDeployments {
         return List.copyOf(reached.values());
     }
 
-    /** Rejects these deployments if any of them would trigger itself. */
+    private static BiPredicate<List<String>, Set<String>> any(BiPredicate<String, String> match) {
+        return (awaited, written) ->
+                awaited.stream()
+                        .anyMatch(it -> written.stream().anyMatch(uri -> match.test(it, uri)));
+    }
+
+    /**
+     * Rejects these deployments if any of them is in a cycle of triggers that name the outputs, or
+     * would trigger itself forever through outputs in subdirectories.
+     */
     void refuseCycles(Collection<Deployment> deployments) {
         for (Deployment each : deployments) {
-            List<Deployment> reached =
-                    each.trigger().datasets().isEmpty() ? List.of() : of(outputs.apply(each));
+            if (each.trigger().datasets().isEmpty()) {
+                continue;
+            }
+            Collection<String> own = outputs.apply(each);
+            List<Deployment> reached = reached(own, any(TriggerDatasets::names));
+            if (!reached.contains(each)) {
+                reached =
+                        reached(
+                                own,
+                                (awaited, written) ->
+                                        awaited.stream()
+                                                .allMatch(
+                                                        it -> TriggerDatasets.fired(it, written)));
+            }
             if (reached.contains(each)) {
                 throw ControlError.LOOP.exception(
                         "deployment '%s' would trigger itself in a cycle through '%s'"
@@ -77,11 +116,6 @@ final class DownstreamDeployments {
                                 + " dataset");
             }
         }
-    }
-
-    private static boolean awaits(Deployment deployment, Collection<String> written) {
-        return deployment.trigger().datasets().stream()
-                .anyMatch(it -> written.stream().anyMatch(uri -> TriggerDatasets.isAmong(uri, it)));
     }
 
     /**

@@ -68,9 +68,16 @@ record PlannedRun(
                 origin(run, cause));
     }
 
-    /** Returns the absolute URIs that the run writes. */
-    List<String> written() {
-        return written(request.archive().dag(), uris);
+    /** Returns the absolute URIs of the run's outputs that can trigger deployments. */
+    List<String> published() {
+        return published(request.archive().dag(), uris);
+    }
+
+    /** Like {@link #written}, without the dead-letter queue, which triggers nothing. */
+    static List<String> published(Dag dag, SortedMap<String, String> uris) {
+        SortedMap<String, String> others = new TreeMap<>(uris);
+        dag.nodes(Node.Dlq.class).forEach(it -> others.remove(it.name()));
+        return written(dag, others);
     }
 
     /** Returns the URIs that a DAG writes, given the URI of each node. */

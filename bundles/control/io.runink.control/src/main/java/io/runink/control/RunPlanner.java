@@ -186,10 +186,10 @@ final class RunPlanner {
                 planned, new FileAccess(image, node, home, planned.request().workspace()), dags);
     }
 
-    /** Returns the absolute URIs that a run writes in a herd. */
+    /** Returns the absolute URIs that a run publishes in a herd. */
     List<String> outputs(RunRequest asked, Herd herd) {
         RunRequest request = RequestBinder.bind(asked.sampled(), herd);
-        return PlannedRun.written(
+        return PlannedRun.published(
                 request.archive().dag(),
                 DatasetResolver.resolve(request, services.plugins(), false));
     }

@@ -10,14 +10,16 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
-import io.runink.api.scenario.PathSyntax;
 import io.runink.control.error.ControlError;
+import io.runink.support.run.DatasetTriggers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +56,18 @@ final class TriggerDatasets {
                         trigger.hook(),
                         stale(trigger.stale(), dag));
         List<Problem> problems = new ArrayList<>();
+        List<String> published = PlannedRun.published(dag, uris);
+        // A run starts only when all datasets are new.
+        boolean loops = absolute.datasets().stream().allMatch(it -> fired(it, published));
         uris.forEach((node, uri) -> {
             if (!(dag.node(node) instanceof Node.Source)) {
+                Predicate<String> cause =
+                        it -> loops && published.contains(uri) && fired(it, List.of(uri));
                 Stream.concat(
-                                absolute.datasets().stream().filter(it -> isAmong(uri, it)),
+                                absolute.datasets().stream().filter(cause.or(it -> names(it, uri))),
                                 absolute.arrivals().stream()
                                         .map(Arrival::uri)
-                                        .filter(it -> selects(it, uri)))
+                                        .filter(it -> names(it, uri)))
                         .forEach(it -> problems.add(own(it, node)));
             }
         });
@@ -112,8 +119,6 @@ final class TriggerDatasets {
                         it.remote(written)
                                 .orElseThrow(() -> noUri(written, it.example()))
                                 .toString())
-                // The Barn appends a slash to find the outputs in a directory.
-                .map(it -> it.replaceFirst("/+$", ""))
                 .orElseGet(() -> uri.resolve(workspace).toString());
     }
 
@@ -124,7 +129,8 @@ final class TriggerDatasets {
                 .isPresent()) {
             throw noUri(written.uri(), "csv://inbox/*.csv");
         }
-        return new Arrival(uri.resolve(workspace).toString(), written.settled());
+        DatasetUri files = parsed(DatasetFiles.keepingSlash(written.uri()));
+        return new Arrival(files.resolve(workspace).toString(), written.settled());
     }
 
     private static DatasetUri parsed(String written) {
@@ -139,23 +145,17 @@ final class TriggerDatasets {
                 "use a URI such as '" + example + "'");
     }
 
-    /**
-     * Returns whether a written dataset is the awaited one or is below it, at any depth. The Barn
-     * fires dataset triggers by the same rule.
-     */
-    static boolean isAmong(String written, String awaited) {
-        return (place(written) + "/").startsWith(place(awaited) + "/") || selects(awaited, written);
+    /** Returns whether any output fires a trigger even if that closes a cycle. */
+    static boolean fired(String awaited, Collection<String> outputs) {
+        return outputs.stream().anyMatch(it -> DatasetTriggers.firesLiterally(it, awaited));
     }
 
-    /** Returns the path of a local dataset, whose format does not matter, or else the URI. */
-    private static String place(String uri) {
-        return DatasetUri.file(uri).map(it -> PathSyntax.format(it.path())).orElse(uri);
-    }
-
-    /** Returns whether a local file, directory or pattern has a written file. */
-    private static boolean selects(String awaited, String written) {
+    /** Returns whether a trigger names a written dataset, its directory or a pattern of it. */
+    static boolean names(String awaited, String written) {
         Path file = DatasetUri.file(written).map(DatasetUri::path).orElse(null);
         Path pattern = DatasetUri.file(awaited).map(DatasetUri::path).orElse(null);
-        return file != null && pattern != null && DatasetFiles.means(pattern, file);
+        return (file == null || pattern == null)
+                ? written.equals(awaited)
+                : DatasetFiles.means(pattern, file);
     }
 }

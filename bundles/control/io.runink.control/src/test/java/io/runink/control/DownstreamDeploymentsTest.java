@@ -7,6 +7,7 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.run.Priority;
+import io.runink.api.scheme.Schemes;
 import io.runink.barn.state.testing.Samples;
 import java.time.Duration;
 import java.util.List;
@@ -58,16 +59,27 @@ final class DownstreamDeploymentsTest {
                         "'silver' would trigger itself in a cycle through 'gold', 'loop'");
     }
 
-    private static DownstreamDeployments consumers(Deployment... deployments) {
-        return new DownstreamDeployments(
-                List.of(deployments), it -> List.of(OUTPUTS.get(it.name())));
+    @Test
+    void aCycleThroughSubdirectoriesIsRejectedOnlyIfItWouldLoop() {
+        Deployment loop = awaiting("loop", SILVER);
+        Deployment deep = awaiting("silver", "json:///lake");
+        assertThatThrownBy(() -> consumers(deep, loop).refuseCycles(List.of(loop)))
+                .hasMessageContaining("would trigger itself");
+
+        Deployment waiting = awaiting("silver", "json:///lake", "json:///other");
+        consumers(waiting, loop).refuseCycles(List.of(loop));
     }
 
-    private static Deployment awaiting(String name, String dataset) {
+    private static DownstreamDeployments consumers(Deployment... deployments) {
+        return new DownstreamDeployments(
+                List.of(deployments), it -> List.of(OUTPUTS.get(it.name())), Schemes.RELEASED);
+    }
+
+    private static Deployment awaiting(String name, String... datasets) {
         return Samples.deployment(
                 "farm",
                 name,
-                new Trigger("", Trigger.UTC, Duration.ZERO, List.of(dataset), List.of(), ""));
+                new Trigger("", Trigger.UTC, Duration.ZERO, List.of(datasets), List.of(), ""));
     }
 
     private static Deployment gold() {

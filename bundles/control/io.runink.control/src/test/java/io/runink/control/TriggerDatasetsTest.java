@@ -47,14 +47,24 @@ final class TriggerDatasetsTest {
                 .hasMessageStartingWith("RNK-CONTROL-026");
     }
 
+    /** Release 1.1.0 accepted them, and their own runs start no others. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"store://db:5000/own/", "json:///work json:///other", "json:///rejected"})
+    void aTriggerAboveTheOutputsIsAcceptedUnlessItLoops(String uris) {
+        List<String> datasets = List.of(uris.split(" ", -1));
+        assertThat(resolve(datasets, List.of()).datasets()).isEqualTo(datasets);
+    }
+
     @Test
-    void aRemoteDirectoryHasNoFinalSlashBecauseTheBarnAppendsOne() {
-        assertThat(resolve(List.of("store://db/raw/", "store://other/"), List.of()).datasets())
-                .containsExactlyInAnyOrder("store://db:5000/raw", "store://other:5000");
+    void aFileTriggerRetainsTheMeaningOfAFinalSlash() {
+        assertThat(resolve(List.of(), List.of("csv://in/day=*/")).arrivals())
+                .extracting(Arrival::uri)
+                .containsExactly("csv:///work/in/day=*{,/*}");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"store://db/", "store://db/own/", "csv://out/", "json:///work"})
+    @ValueSource(strings = {"csv://out/", "json:///work"})
     void aDeploymentDoesNotAwaitAnyDirectoryAboveItsOutputs(String uri) {
         assertThatThrownBy(() -> resolve(List.of(uri), List.of()))
                 .hasMessageStartingWith("RNK-CONTROL-026");
@@ -138,7 +148,8 @@ final class TriggerDatasetsTest {
                         List.of(
                                 new Node.Source("source", "json://in.json", "C", true),
                                 new Node.Sink("sink", "json://out/good.json", "C"),
-                                new Node.Sink("table", "store://db:5000/own", "C")),
+                                new Node.Sink("table", "store://db:5000/own", "C"),
+                                new Node.Dlq("dlq", "json:///rejected/x/a.json")),
                         List.of(),
                         List.of(),
                         new TreeMap<>());
@@ -150,6 +161,7 @@ final class TriggerDatasetsTest {
                         Map.of(
                                 "source", "json:///work/in.json",
                                 "sink", "json:///work/out/good.json",
+                                "dlq", "json:///rejected/x/a.json",
                                 "table", "store://db:5000/own")),
                 new StorePlugins());
     }

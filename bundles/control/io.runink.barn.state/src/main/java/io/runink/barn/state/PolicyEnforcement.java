@@ -15,6 +15,7 @@ import io.runink.api.deploy.ProjectUpdate;
 import io.runink.api.deploy.RunCause;
 import io.runink.api.error.Problem;
 import io.runink.api.run.RunRecord;
+import io.runink.api.scheme.Schemes;
 import io.runink.api.task.TaskChange;
 import io.runink.api.task.TaskState;
 import io.runink.api.workflow.Workflow;
@@ -23,6 +24,7 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.barn.state.format.EleventhFormat;
 import io.runink.barn.state.format.TwelfthFormat;
+import io.runink.barn.state.output.OtherSpellings;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.task.TaskRules;
 import io.runink.barn.state.worker.WorkerFacts;
@@ -44,15 +46,21 @@ import java.util.stream.Stream;
  *
  * @param clock this node's clock, for policy conditions and the decision log
  * @param supported whether all nodes are known to read a {@link FormatVersion}; must not block
+ * @param schemes the traits of this node's connectors, for dataset triggers
  */
 public record PolicyEnforcement(
-        Authorizer authorizer, InstantSource clock, IntPredicate supported) {
+        Authorizer authorizer, InstantSource clock, IntPredicate supported, Schemes schemes) {
 
     private static final String PLATFORM = "platform";
 
     /** Creates the instance for a Barn without older nodes. */
     public PolicyEnforcement(Authorizer authorizer, InstantSource clock) {
         this(authorizer, clock, _ -> true);
+    }
+
+    /** Creates an instance that knows only the released connectors. */
+    public PolicyEnforcement(Authorizer authorizer, InstantSource clock, IntPredicate supported) {
+        this(authorizer, clock, supported, Schemes.RELEASED);
     }
 
     /** A decision, and its entry in the decision log. */
@@ -222,7 +230,11 @@ public record PolicyEnforcement(
         if (!supported.test(FormatVersion.TWELFTH)) {
             stored = stored.map(TwelfthFormat::forOlderNodes);
         }
-        return new Decision(WorkerFacts.withRoles(stored.toList(), image), told.refusal());
+        OtherSpellings triggers =
+                new OtherSpellings(schemes, (on, it) -> Replay.replay(on, on.revision(), it));
+        return new Decision(
+                WorkerFacts.withRoles(triggers.fired(stored.toList(), image), image),
+                told.refusal());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.CallHook;
 import io.runink.api.barn.BarnCommand.EndRun;
 import io.runink.api.barn.BarnCommand.PutDeployment;
+import io.runink.api.barn.BarnRecord;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Freshness;
 import io.runink.api.deploy.Moments;
@@ -15,11 +16,16 @@ import io.runink.api.deploy.Trigger;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.api.scheme.DatasetTraits;
+import io.runink.api.scheme.Schemes;
+import io.runink.barn.state.output.OtherSpellings;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
+import io.runink.support.run.DatasetTriggers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +68,17 @@ final class DeploymentNewsTest {
         "postgres://db:5432/shop/orders, postgres://db:5432/shop/orders, true",
         "postgres://db:5432/shop/orders, postgres://db:5432/shop/orders2, false",
         "postgres://db:5432/shop/orders, file:///shop/orders, false",
+        "postgres://db:5432/shop/public.people, postgres://db:5432/shop/people, true",
+        "postgres://db:5432/shop/people, postgres://db:5432/shop/public.people, true",
+        "postgres://db:5432/shop/\"people\", postgres://db:5432/shop/public.people, true",
+        "postgres://db:5432/shop/People, postgres://db:5432/shop/people, false",
+        "postgres://db:5432/shop/hr.people, postgres://db:5432/shop/people, false",
+        "oracle://db:1521/shop/hr.people, oracle://db:1521/shop/HR.PEOPLE, true",
+        "oracle://db:1521/shop/\"people\", oracle://db:1521/shop/people, false",
+        "s3://h:9000/b/raw/, s3://h:9000/b/raw/orders/a.csv, true",
+        "s3://h:9000/b/raw, s3://h:9000/b/raw/orders/, true",
+        "s3://h:9000/b/raw/, s3://h:9000/b/raw2/a.csv, false",
+        "s3://h:9000/b/raw/, s3://h:9000/b/Raw/a.csv, false",
     })
     void datasetsAreComparedByTheirPlace(String awaited, String published, boolean same) {
         Deployment sample = Samples.awaiting("farm", "settle");
@@ -70,6 +87,60 @@ final class DeploymentNewsTest {
         complete("r1", RunStatus.COMPLETED, published);
 
         assertThat(news("settle").published().containsKey(awaited)).isEqualTo(same);
+        // Predictions use this rule.
+        RunReport report = Objects.requireNonNull(barn.image().runs().get("r1")).report();
+        assertThat(
+                        DatasetTriggers.outputs(barn.image(), "r1", report)
+                                .anyMatch(
+                                        it -> DatasetTriggers.fires(it, awaited, Schemes.RELEASED)))
+                .isEqualTo(same);
+    }
+
+    @Test
+    void theLeaderAsksAnotherConnectorForItsSpellings() {
+        deploy("settle", List.of("tables://db:1/shop/MAIN.People"));
+        complete("r1", RunStatus.COMPLETED, "tables://db:1/shop/people");
+        assertThat(news("settle").published()).isEmpty();
+
+        Schemes declared =
+                _ -> Optional.of(DatasetTraits.parse("kind=table names=lower-case schema=main"));
+        RunReport report = Objects.requireNonNull(barn.image().runs().get("r1")).report();
+        BarnRecord ended =
+                new BarnRecord.RunEnded("r1", RunStatus.COMPLETED, Objects.requireNonNull(report));
+        assertThat(
+                        new OtherSpellings(declared, (on, it) -> Replay.replay(on, 1, it))
+                                .fired(List.of(ended), barn.image()))
+                .hasExactlyElementsOfTypes(
+                        BarnRecord.RunEnded.class, BarnRecord.MomentsDecided.class);
+    }
+
+    @Test
+    void oneOutputCanFireSeveralSpellingsOfOneDeployment() {
+        List<String> both = List.of("s3://h:1/b/raw", "s3://h:1/b/raw/");
+        deploy("settle", both);
+
+        complete("r1", RunStatus.COMPLETED, "s3://h:1/b/raw/a.csv");
+
+        assertThat(news("settle").published()).containsOnlyKeys(both);
+    }
+
+    /** Release 1.1.0 accepted these deployments, and they did not loop. */
+    @Test
+    void anotherSpellingNeverClosesACycle() {
+        deploy("a", List.of("s3://h:1/b/from-b/", "s3://h:1/b/from-a/"));
+        deploy("b", List.of("s3://h:1/b/from-a"));
+
+        run("r1", "a", RunStatus.COMPLETED, "s3://h:1/b/from-a/x.csv");
+        run("r2", "b", RunStatus.COMPLETED, "s3://h:1/b/from-b/x.csv");
+
+        assertThat(news("b").published()).hasSize(1);
+        assertThat(news("a").published()).isEmpty();
+        assertThat(String.valueOf(barn.image().runs().get("r2"))).contains("RNK-TASK-011");
+    }
+
+    private void deploy(String name, List<String> datasets) {
+        Trigger trigger = new Trigger("", Trigger.UTC, Duration.ZERO, datasets, List.of(), "");
+        barn.submit(new PutDeployment(Samples.deployment("farm", name, trigger), Samples.START));
     }
 
     @Test
@@ -107,6 +178,10 @@ final class DeploymentNewsTest {
     }
 
     private void run(String run, String deployment, RunStatus status) {
+        run(run, deployment, status, "file:///out/" + run);
+    }
+
+    private void run(String run, String deployment, RunStatus status, String output) {
         RunOrigin origin =
                 new RunOrigin(
                         deployment,
@@ -121,7 +196,7 @@ final class DeploymentNewsTest {
         barn.submit(
                 new BarnCommand.OpenRun(
                         run, "farm", "Readings", "sha256:d", List.of(), Samples.START, origin));
-        end(run, status, "file:///out/" + run);
+        end(run, status, output);
     }
 
     @Test

@@ -1,22 +1,16 @@
 package io.runink.agent.task;
 
 import io.runink.api.barn.BarnImage;
-import io.runink.api.deploy.Deployed;
-import io.runink.api.deploy.Deployment;
 import io.runink.api.error.Problem;
 import io.runink.api.error.TaskError;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.scheme.Schemes;
 import io.runink.api.task.TaskPart;
-import java.net.URI;
+import io.runink.support.run.DatasetTriggers;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,20 +86,14 @@ record PartRules(BarnImage image, RunRecord run, Schemes schemes) {
     }
 
     private Stream<String> writes(RunRecord other) {
-        return Stream.concat(
-                Optional.ofNullable(other.report()).stream()
-                        .flatMap(it -> it.outputs().stream())
-                        .map(RunReport.Output::uri)
-                        .map(it ->
-                                it.startsWith("file:") ? "file://" + URI.create(it).getPath() : it),
-                image.task(other.run()).stream().flatMap(it -> it.writes().stream()));
+        return DatasetTriggers.outputs(image, other.run(), other.report());
     }
 
     /** Returns the datasets of triggers, as those spell them, that contain any of these outputs. */
     List<String> triggering(List<String> outputs, Consumer<Problem> warnings) {
         List<String> uris = new ArrayList<>();
         for (String uri : awaited(outputs)) {
-            if (closesCycle(uri)) {
+            if (DatasetTriggers.closesCycle(image, run, uri, schemes)) {
                 warnings.accept(
                         TaskError.NOT_TRIGGERED.problem(
                                 "'" + uri + "' triggers nothing, because it would start a cycle",
@@ -118,56 +106,11 @@ record PartRules(BarnImage image, RunRecord run, Schemes schemes) {
     }
 
     private List<String> awaited(List<String> outputs) {
-        return deployments()
-                .flatMap(it -> it.trigger().datasets().stream())
+        return image.automation().deployments().values().stream()
+                .flatMap(it -> it.deployment().trigger().datasets().stream())
                 .distinct()
-                .filter(uri -> outputs.stream().anyMatch(it -> contains(uri, it)))
+                .filter(uri ->
+                        outputs.stream().anyMatch(it -> DatasetTriggers.fires(it, uri, schemes)))
                 .toList();
-    }
-
-    private boolean contains(String awaited, String output) {
-        return (place(output) + "/").startsWith(place(awaited) + "/");
-    }
-
-    /** Reports omit the format of a file. */
-    private String place(String uri) {
-        return DatasetOverlap.identity(uri, schemes).replaceFirst("^[^/]*://", "");
-    }
-
-    /**
-     * Returns whether a dataset leads back to this run's deployment. The outputs of other
-     * deployments are known from their runs, so a new cycle can complete one round.
-     */
-    private boolean closesCycle(String awaited) {
-        Set<String> reached = new HashSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(awaited));
-        while (!open.isEmpty()) {
-            String output = open.pop();
-            for (Deployment next : deployments().toList()) {
-                if (next.trigger().datasets().stream().anyMatch(it -> contains(it, output))
-                        && reached.add(next.key())) {
-                    image.runs().values().stream()
-                            .filter(it -> deployment(it).equals(next.key()))
-                            .filter(it ->
-                                    next.members().stream()
-                                            .anyMatch(member ->
-                                                    member.dagDigest().equals(it.dagDigest())))
-                            .flatMap(this::writes)
-                            .distinct()
-                            .forEach(open::add);
-                }
-            }
-        }
-        return reached.contains(deployment(run));
-    }
-
-    private Stream<Deployment> deployments() {
-        return image.automation().deployments().values().stream().map(Deployed::deployment);
-    }
-
-    private static String deployment(RunRecord run) {
-        return Deployment.key(
-                run.herd(),
-                Optional.ofNullable(run.origin()).map(RunOrigin::deployment).orElse(""));
     }
 }

@@ -3,6 +3,7 @@ package io.runink.delivery.project;
 import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
@@ -18,6 +19,7 @@ import io.runink.service.plan.ProjectPlan;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.DuplicateAppendCheck;
+import io.runink.servicekit.deploy.OwnOutputCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,13 +116,12 @@ public record ProjectApply(ServiceContext context, Planning planning, ApplyReque
                         .toList();
         for (Deployment each : deployments) {
             if (!each.equals(change.stored(each.name()))) {
-                Objects.requireNonNull(requests.get(each.name()))
-                        .forEach(it ->
-                                context.caller()
-                                        .listener()
-                                        .warn(
-                                                DuplicateAppendCheck.warnings(
-                                                        each, it.archive().dag(), change.herd())));
+                for (RunRequest it : Objects.requireNonNull(requests.get(each.name()))) {
+                    Dag dag = it.archive().dag();
+                    var listener = context.caller().listener();
+                    listener.warn(DuplicateAppendCheck.warnings(each, dag, change.herd()));
+                    listener.warn(OwnOutputCheck.warnings(context, each, dag, change.herd()));
+                }
             }
         }
         return new ProjectChange.Content(

@@ -1,10 +1,10 @@
 package io.runink.refresh.state;
 
-import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.Schemes;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
+import io.runink.support.run.DatasetTriggers;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -263,7 +263,7 @@ public final class JobGraph {
                                 .anyMatch(uri ->
                                         written.stream()
                                                 .anyMatch(it ->
-                                                        DatasetOverlap.exists(uri, it, schemes)))) {
+                                                        DatasetTriggers.fires(it, uri, schemes)))) {
                     reached.add(other);
                     seen.add(other);
                 }

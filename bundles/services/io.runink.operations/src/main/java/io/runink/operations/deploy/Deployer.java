@@ -31,6 +31,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.DatasetSubscriptions;
 import io.runink.servicekit.deploy.DuplicateAppendCheck;
 import io.runink.servicekit.deploy.Overrides;
+import io.runink.servicekit.deploy.OwnOutputCheck;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -100,6 +101,9 @@ public record Deployer(
             context.caller()
                     .listener()
                     .warn(DuplicateAppendCheck.warnings(now, run.archive().dag(), herd));
+            context.caller()
+                    .listener()
+                    .warn(OwnOutputCheck.warnings(context, now, run.archive().dag(), herd));
         }
         return new DeployResult(
                 new DeploymentCatalog(context, scheduling).describe(deployed),

@@ -8,6 +8,8 @@ import io.runink.api.dag.DatasetFiles;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.scheme.NameCase;
+import io.runink.api.scheme.Schemes;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.lineage.LineageQueries;
@@ -16,6 +18,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -108,10 +111,27 @@ public final class DatasetSubscriptions {
         return writers;
     }
 
-    /** Returns whether one dataset is, contains or matches the other. */
-    private static boolean overlap(DatasetName one, DatasetName other) {
-        return one.namespace().equals(other.namespace())
-                && (contains(one, other) || contains(other, one));
+    /** Returns whether one dataset is, contains or matches the other, in any possible spelling. */
+    private boolean overlap(DatasetName first, DatasetName second) {
+        DatasetName one = loose(first);
+        DatasetName other = loose(second);
+        return server(one).equals(server(other)) && (contains(one, other) || contains(other, one));
+    }
+
+    /** A trigger also fires for an output that another connector writes on its server. */
+    private static String server(DatasetName dataset) {
+        return dataset.namespace().replaceFirst("^[^:]*(?=://)", "");
+    }
+
+    private DatasetName loose(DatasetName dataset) {
+        Schemes schemes = context.plugins().schemes();
+        NameCase names = schemes.of(dataset.namespace()).unquotedNames();
+        if (dataset.local() || names == NameCase.EXACT) {
+            return dataset.qualified(schemes);
+        }
+        String unquoted = dataset.name().replace("\"", "");
+        String name = new DatasetName(dataset.namespace(), unquoted).qualified(schemes).name();
+        return new DatasetName(dataset.namespace(), name.toLowerCase(Locale.ROOT));
     }
 
     private static boolean contains(DatasetName outer, DatasetName inner) {
