@@ -75,6 +75,15 @@ final class LocalDirectoriesIT {
                 .contains("RNK-CONTROL-003", "(directory: 2, marker: 1)", "append '/**'")
                 .doesNotContain("dept=a");
 
+        scenario(TEAMS, "@sink(\"csv://lake/a/out.csv\")");
+        String both = "--on-dataset csv://lake --on-dataset csv://other";
+        assertThat(
+                        herd.run(("deploy --scenario a.dsl --name both " + both).split(" ", -1))
+                                .exits(0)
+                                .err())
+                .contains("RNK-CLI-066");
+        herd.run("deployments", "remove", "both").exits(0);
+
         runi.write(
                 "wait.dsl",
                 "@timeout(1s)\nScenario: Wait\n  @task(\"wait\", file=\"teams/dept*\")\n");
