@@ -137,7 +137,7 @@ final class LocalDirectoriesIT {
     @Test
     void anIncrementalSourceAndItsReplayHaveTheColumns() throws IOException {
         scenario(
-                TEAMS.replace("**/*.csv", "dept=*/").replace(")", ", since=\"modified\")"),
+                TEAMS.replace("**/*.csv", "dept=*/*").replace(")", ", since=\"modified\")"),
                 "@sink(\"csv://out/\", mode=\"append\")",
                 "@dlq(\"json://rejected/\", mode=\"append\")");
         herd.complete("a.dsl");

@@ -75,7 +75,7 @@ final class SameFilesIT {
                             "1,1,a 2,,b/c",
                             ""),
                     new Layout(
-                            "day=7/other=?/",
+                            "day=7/other=?/p/",
                             Map.of("day=7/other=1/p", "id,day,city\n1,overridden,a"),
                             "1,7,a",
                             ""));
@@ -258,7 +258,7 @@ final class SameFilesIT {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Sample.LONG ? 50 : 1);
+        return IntStream.range(0, Sample.LONG ? 50 : 2);
     }
 
     @ParameterizedTest

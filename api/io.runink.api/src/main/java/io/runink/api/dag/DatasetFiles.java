@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +50,6 @@ public final class DatasetFiles {
     public static final Map<String, List<String>> AS_STORED =
             Map.of(COLUMNS_BELOW, List.of(NO_COLUMNS));
 
-    /** Excludes placeholders such as {@code {day}}, and directories such as {@code copy[1]}. */
-    private static final Pattern CERTAIN_WILDCARD = Pattern.compile("[*?]|\\{[^{}]*,|=[^/]*\\[");
-
     /**
      * The result of a search.
      *
@@ -63,21 +59,6 @@ public final class DatasetFiles {
     public record Found(List<Path> files, UnreadFiles unread, @Nullable Doubt doubt) {}
 
     private DatasetFiles() {}
-
-    /**
-     * Returns a local address in a form that a path can represent. A path has no final slash, so
-     * that of a pattern becomes {@link FileSelection#OR_DIRECTORIES}.
-     *
-     * @param written a path or a URI of files to read, whose placeholders are not wildcards yet
-     */
-    public static String keepingSlash(String written) {
-        String name = written.replaceFirst("/+$", "");
-        return name.length() < written.length()
-                        && !name.endsWith("/**")
-                        && CERTAIN_WILDCARD.matcher(name).find()
-                ? name + FileSelection.OR_DIRECTORIES
-                : written;
-    }
 
     /** Returns whether a path contains wildcards and no file has that literal name. */
     public static boolean pattern(Path path) {
@@ -111,7 +92,7 @@ public final class DatasetFiles {
         return new Found(
                 files.stream().sorted().toList(),
                 unread.result(),
-                selection.doubt(files, it -> within(folder, it), below.get()).orElse(null));
+                files.isEmpty() && below.get() ? Doubt.ONLY_DIRECTORIES : null);
     }
 
     /** Returns whether the path's directory can be listed and contains no matching files. */

@@ -122,7 +122,7 @@ public record TaskNode(Node.Source source) {
                 uri ->
                         RemoteUri.parse(uri).isPresent()
                                 ? uri
-                                : DatasetUri.parse(DatasetFiles.keepingSlash(uri))
+                                : DatasetUri.parse(uri)
                                         .map(it -> it.resolve(workspace).toString())
                                         .orElse(uri);
         List<Node> nodes =

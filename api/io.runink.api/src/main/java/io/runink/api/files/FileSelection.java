@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,34 +33,35 @@ public final class FileSelection {
             };
 
     /**
-     * The meaning of a pattern's final slash: what matches can be a file, or a directory that
-     * stands for the files directly in it.
-     */
-    public static final String OR_DIRECTORIES = "{,/*}";
-
-    /**
      * A sign that an address does not select what its author meant.
      *
      * @param problem the rest of a sentence that starts with the source
      */
-    public record Doubt(String problem, String remedy) {}
+    public record Doubt(String problem, String remedy) {
+        /** Nothing is selected, and {@link #belowMatch} was true for an entry. */
+        public static final Doubt ONLY_DIRECTORIES =
+                new Doubt(
+                        "matches directories but no files",
+                        "to read the files in them, end the path with '/**'; otherwise use a"
+                                + " pattern that matches only files, such as '*.csv'");
+    }
 
     private final String directory;
     private final String pattern;
-    private final boolean orDirectories;
+
     private final Glob glob;
     private final Predicate<String> markerFiles;
     private final Predicate<String> markerDirectories;
     private final List<Glob> hiddenDirectories;
     private final boolean hiddenFiles;
 
-    private FileSelection(String directory, String pattern, boolean orDirectories) {
+    private FileSelection(String directory, String pattern) {
         this.directory = directory;
         this.pattern = pattern;
-        this.orDirectories = orDirectories;
-        this.glob = new Glob(orDirectories ? pattern + OR_DIRECTORIES : pattern);
+
+        this.glob = new Glob(pattern);
         int name = pattern.lastIndexOf('/') + 1;
-        String directories = orDirectories ? pattern : pattern.substring(0, name);
+        String directories = pattern.substring(0, name);
         this.markerFiles = Markers.files(pattern);
         this.markerDirectories = Markers.directories(directories);
         this.hiddenFiles = pattern.startsWith(".", name);
@@ -81,13 +81,9 @@ public final class FileSelection {
             return inDirectory(address);
         }
         int name = address.lastIndexOf('/', wildcard) + 1;
-        String written = address.substring(name);
-        String pattern = written.replaceFirst("(/+|" + Pattern.quote(OR_DIRECTORIES) + ")$", "");
-        // Two asterisks already include the files in every directory.
-        boolean orDirectories = !pattern.equals(written) && !("/" + pattern).endsWith("/**");
-        return Glob.firstWildcard(pattern) < 0
-                ? new FileSelection(address.substring(0, name), written, false)
-                : new FileSelection(address.substring(0, name), pattern, orDirectories);
+        // A local path loses its final slash, so no store can give it a meaning.
+        return new FileSelection(
+                address.substring(0, name), address.substring(name).replaceFirst("/+$", ""));
     }
 
     /** Removes what a local path ignores: repeated slashes, and {@code ./} after a slash. */
@@ -97,8 +93,7 @@ public final class FileSelection {
 
     /** Selects the files of a directory, even if its name has wildcards. */
     public static FileSelection inDirectory(String name) {
-        return new FileSelection(
-                name.isEmpty() || name.endsWith("/") ? name : name + "/", "*", false);
+        return new FileSelection(name.isEmpty() || name.endsWith("/") ? name : name + "/", "*");
     }
 
     /** Returns the innermost directory that has all selected files; empty for the root. */
@@ -152,44 +147,19 @@ public final class FileSelection {
             // This alternative cannot match, because no name of a file ends in a slash.
             named = pattern + "{,_*/}";
         }
-        return directory + named + (orDirectories ? "/" : "");
-    }
-
-    /** Returns whether a skipped entry is, or is in, a directory that matches like a file. */
-    public boolean belowMatch(Entry skipped) {
-        String name = skipped.name();
-        return (skipped.reason() == Reason.DIRECTORY || skipped.reason() == Reason.UNMATCHED)
-                && IntStream.range(0, name.length())
-                        .anyMatch(i -> name.charAt(i) == '/' && glob.matches(name.substring(0, i)));
+        return directory + named;
     }
 
     /**
-     * Examines the result of a search.
-     *
-     * @param within returns a selected file's name relative to the {@link #directory}
-     * @param belowMatch whether {@link #belowMatch} was true for any entry
+     * Returns whether a skipped entry is, or is in, a directory that matches like a file. If all
+     * names match, only a partition counts, because an empty inbox often has an archive.
      */
-    public <T> Optional<Doubt> doubt(
-            List<T> selected, Function<T, String> within, boolean belowMatch) {
-        if (selected.isEmpty() && belowMatch) {
-            return Optional.of(
-                    new Doubt(
-                            "matches directories but no files",
-                            "to read the files in them, append '/**' to the path; otherwise use a"
-                                    + " pattern that matches only files, such as '*.csv'"));
-        }
-        // Release 1.1.0 ignored the slash, and read only the files that match.
-        if (orDirectories
-                && selected.stream().map(within).map(new Glob(pattern)::matches).distinct().count()
-                        > 1) {
-            return Optional.of(
-                    new Doubt(
-                            "ends in a slash and matches both files and directories, so it reads"
-                                    + " those files and the files in those directories",
-                            "remove the slash to read only the former, or append '*' to read only"
-                                    + " the latter"));
-        }
-        return Optional.empty();
+    public boolean belowMatch(Entry skipped) {
+        String name = skipped.name();
+        return (skipped.reason() == Reason.DIRECTORY || skipped.reason() == Reason.UNMATCHED)
+                && (!pattern.equals("*") || name.contains("="))
+                && IntStream.range(0, name.length())
+                        .anyMatch(i -> name.charAt(i) == '/' && glob.matches(name.substring(0, i)));
     }
 
     /**

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The name of a dataset in an external system, under the rules of its connector. A rule that is not
@@ -73,9 +72,7 @@ record RemoteName(RemoteUri uri, DatasetTraits traits) {
     }
 
     /** Returns whether this name and another one of the same server may share data. */
-    boolean mayOverlap(RemoteName other, BiPredicate<String, String> names) {
-        BiPredicate<String, String> intersect =
-                (a, b) -> forms(a).anyMatch(one -> forms(b).anyMatch(it -> names.test(one, it)));
+    boolean mayOverlap(RemoteName other, BiPredicate<String, String> intersect) {
         if (ReleasedSchemes.normalizes(uri.scheme()) && uri.scheme().equals(other.uri.scheme())) {
             return intersect.test(uri.name(), other.uri.name());
         }
@@ -94,13 +91,6 @@ record RemoteName(RemoteUri uri, DatasetTraits traits) {
         return (both.contains("[") && intersect.test(uri.name(), other.uri.name()))
                 || (WILDCARD.matcher(both).find()
                         && intersect.test(qualified(one), other.qualified(two)));
-    }
-
-    /** A pattern with a final slash matches files, and directories of files. */
-    private static Stream<String> forms(String name) {
-        return name.endsWith("/") && WILDCARD.matcher(name).find()
-                ? Stream.of(name, name + "*")
-                : Stream.of(name);
     }
 
     /**

@@ -42,13 +42,8 @@ final class FileSelectionTest {
                     t/a\\ b\\\\*         | t/a b\\c                 | read
                     t/x\\{a,b}           | t/x\\b                   | read
                     t/*/                 | t/a.csv                  | read
-                    t/*/                 | t/x/a.csv                | read
-                    t/day=*/             | t/day=1/a.csv            | read
-                    t/day=*{,/*}         | t/day=1/a.csv            | read
-                    t/day=*/             | t/day=1/x/a.csv          | directory
-                    t/day=*/             | t/day=1/_SUCCESS         | marker
-                    t/*/                 | t/_temporary/a.csv       | marker
-                    t/*/_delta_log/      | t/a/_delta_log/0.json    | read
+                    t/*/                 | t/x/a.csv                | directory
+                    t/day=*/             | t/day=1/a.csv            | directory
                     t/**                 | t/_part-0-0.in-progress  | marker
                     t/**                 | t/_part-0-0.pending      | marker
                     t/**                 | t/x/_orc_acid_version    | marker

@@ -164,11 +164,7 @@ record FileListing(
 
         FileListing result() {
             files.sort(Comparator.comparing(StoredFile::name, FileSelection.ORDER));
-            int start = selection.directory().length();
-            Doubt doubt =
-                    selection
-                            .doubt(files, it -> it.name().substring(start), belowMatch)
-                            .orElse(null);
+            Doubt doubt = files.isEmpty() && belowMatch ? Doubt.ONLY_DIRECTORIES : null;
             return new FileListing(files, unread.result(), selection, doubt, links);
         }
     }

@@ -63,7 +63,7 @@ final class FileListingTest {
     }
 
     private static int compare(Path folder, Storage storage, String address) throws IOException {
-        Path path = folder.resolve(DatasetFiles.keepingSlash(address)).normalize();
+        Path path = folder.resolve(address).normalize();
         DatasetFiles.Found local = DatasetFiles.find(path);
         FileListing remote = FileListing.of(storage, "s3://host:1/t/" + address);
         assertThat(remote.files().stream().map(it -> folder.resolve(it.name().substring(2))))
@@ -71,11 +71,6 @@ final class FileListingTest {
                 .isEqualTo(local.files());
         assertThat(remote.unread()).as("%s in %s", address, folder).isEqualTo(local.unread());
         assertThat(remote.doubt()).as("%s in %s", address, folder).isEqualTo(local.doubt());
-        local.files().stream()
-                .filter(_ -> address.endsWith("/") && DatasetFiles.pattern(path))
-                .findAny()
-                .ifPresent(it ->
-                        assertThat(DatasetOverlap.byName("csv://" + it)).accepts("csv://" + path));
 
         for (StoredFile file : remote.files()) {
             assertThat(
@@ -138,22 +133,28 @@ final class FileListingTest {
             delimiter = ';',
             textBlock =
                     """
-                    day=*/      ; day=1/a.csv day=2/b.csv ;
-                    day=[1]/    ; day=1/a.csv             ;
-                    day={1,3}/  ; day=1/a.csv             ;
-                    **/h=?/     ; day=2/h=1/c.csv         ;
-                    *.csv/      ; top.csv                 ;
-                    */          ; day=1/a.csv day=2/b.csv top.csv ; both files and directories
-                    day=*       ; ''                      ; directories but no files
-                    **/h=*      ; ''                      ; directories but no files
-                    lake/       ; ''                      ; directories but no files
-                    lake/*.csv  ; ''                      ;
+                    *.csv/      ; top.csv ;
+                    */          ; top.csv ;
+                    day=*/      ; ''      ; directories but no files
+                    day=[1]/    ; ''      ; directories but no files
+                    day={1,3}/  ; ''      ; directories but no files
+                    day=*       ; ''      ; directories but no files
+                    **/h=?/     ; ''      ; directories but no files
+                    lake/       ; ''      ; directories but no files
+                    lake/*.csv  ; ''      ;
+                    inbox/      ; ''      ;
                     """)
-    void aPatternThatMatchesDirectoriesReadsThemOrSaysSo(String address, String files, String doubt)
+    void aPatternThatMatchesOnlyDirectoriesSaysSo(String address, String files, String doubt)
             throws IOException {
         MemoryStorage storage = new MemoryStorage();
         for (String name :
-                List.of("top.csv", "day=1/a.csv", "day=2/b.csv", "day=2/h=1/c.csv", "lake/x/d")) {
+                List.of(
+                        "top.csv",
+                        "day=1/a.csv",
+                        "day=2/b.csv",
+                        "day=2/h=1/c.csv",
+                        "lake/x=1/d",
+                        "inbox/archive/e")) {
             Files.createDirectories(root.resolve(name).getParent());
             Files.writeString(root.resolve(name), "");
             storage.put("t/" + name, "");

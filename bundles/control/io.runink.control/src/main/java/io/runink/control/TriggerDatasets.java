@@ -129,7 +129,7 @@ final class TriggerDatasets {
                 .isPresent()) {
             throw noUri(written.uri(), "csv://inbox/*.csv");
         }
-        DatasetUri files = parsed(DatasetFiles.keepingSlash(written.uri()));
+        DatasetUri files = parsed(written.uri());
         return new Arrival(files.resolve(workspace).toString(), written.settled());
     }
 

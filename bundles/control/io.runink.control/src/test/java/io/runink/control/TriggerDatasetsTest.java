@@ -56,13 +56,6 @@ final class TriggerDatasetsTest {
         assertThat(resolve(datasets, List.of()).datasets()).isEqualTo(datasets);
     }
 
-    @Test
-    void aFileTriggerRetainsTheMeaningOfAFinalSlash() {
-        assertThat(resolve(List.of(), List.of("csv://in/day=*/")).arrivals())
-                .extracting(Arrival::uri)
-                .containsExactly("csv:///work/in/day=*{,/*}");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"csv://out/", "json:///work"})
     void aDeploymentDoesNotAwaitAnyDirectoryAboveItsOutputs(String uri) {

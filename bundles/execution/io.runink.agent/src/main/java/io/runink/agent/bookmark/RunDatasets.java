@@ -10,7 +10,6 @@ import io.runink.api.dag.Program;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.files.FileSelection;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
@@ -211,8 +210,7 @@ final class RunDatasets {
         return new BookmarkOwner(
                 source.name(),
                 variant,
-                // Bookmarks of release 1.1.0 have a local pattern without its final slash.
-                uri(source).replace(FileSelection.OR_DIRECTORIES, ""),
+                uri(source),
                 digest(options),
                 sinks(source).stream().map(it -> it.address(schemes())).sorted().toList());
     }

@@ -1,6 +1,5 @@
 package io.runink.compile.lowering;
 
-import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
@@ -46,9 +45,7 @@ public final class DatasetBinder {
                 Node bound =
                         new Node.Source(
                                 it.name(),
-                                connector.filter(ConnectorDescriptor::remote).isPresent()
-                                        ? address(it.uri(), it.options(), connector)
-                                        : DatasetFiles.keepingSlash(it.uri()),
+                                address(it.uri(), it.options(), connector),
                                 it.contract(),
                                 it.enforced(),
                                 options(it.options(), connector, "source", tag));

@@ -1,14 +1,12 @@
 package io.runink.registry.dag;
 
 import io.runink.api.dag.Dag;
-import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plugin.Plugins;
-import io.runink.api.scheme.Schemes;
 import io.runink.service.ServiceError;
 import io.runink.service.Workspace;
 import io.runink.service.registry.DagRegistry;
@@ -57,9 +55,6 @@ public final class Overrides {
             int equals = value.indexOf('=');
             String name = equals < 0 ? "" : value.substring(0, equals);
             String uri = value.substring(equals + 1);
-            if (option.equals("--input") && !remote(Schemes.scheme(uri))) {
-                uri = DatasetFiles.keepingSlash(uri);
-            }
             Optional<DatasetUri> address = DatasetUri.parse(uri);
             if (equals < 1 || address.isEmpty()) {
                 problems.add(
