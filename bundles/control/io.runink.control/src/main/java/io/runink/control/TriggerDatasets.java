@@ -129,8 +129,7 @@ final class TriggerDatasets {
                 .isPresent()) {
             throw noUri(written.uri(), "csv://inbox/*.csv");
         }
-        DatasetUri files = parsed(written.uri());
-        return new Arrival(files.resolve(workspace).toString(), written.settled());
+        return new Arrival(uri.resolve(workspace).toString(), written.settled());
     }
 
     private static DatasetUri parsed(String written) {

@@ -151,10 +151,10 @@ public final class SourceNames implements SourceColumns {
     void ambiguous(String column) {
         warnings.warn(
                 SourceError.AMBIGUOUS,
-                "has a value in '"
-                        + column
-                        + "' that is read as it stands, although 'decimal', 'dates' or 'missing' would change it outside a nested column",
-                "declare that member as a String and convert it in a step, or replace 'missing' with @Missing on the columns and members");
+                "has a value in '%s' that is read as it stands, although".formatted(column)
+                        + " 'decimal', 'dates' or 'missing' would change it at the top level",
+                "declare that member as a String and convert it in a step, or replace 'missing'"
+                        + " with @Missing on the columns and members");
     }
 
     @Override
