@@ -58,7 +58,7 @@ final class Subscriber {
                             null,
                             null));
         }
-        contract = TableRun.contract(1, fields);
+        contract = TableRun.contract(List.of("id"), fields);
     }
 
     /** Reads to the end of the log, and stores the bookmarks. */
