@@ -76,11 +76,10 @@ final class LocalDirectoriesIT {
                 .doesNotContain("dept=a");
 
         scenario(TEAMS, "@sink(\"csv://lake/a/out.csv\")");
-        String both = "--on-dataset csv://lake --on-dataset csv://other";
-        assertThat(
-                        herd.run(("deploy --scenario a.dsl --name both " + both).split(" ", -1))
-                                .exits(0)
-                                .err())
+        Path file = runi.folder().resolve("a.dsl");
+        Files.writeString(file, "@herd(\"" + herd.name() + "\")\n" + Files.readString(file));
+        String deploy = "deploy --scenario a.dsl --name both --on-dataset csv://lake --on-dataset";
+        assertThat(runi.run((deploy + " csv://other").split(" ", -1)).exits(0).err())
                 .contains("RNK-CLI-066");
         herd.run("deployments", "remove", "both").exits(0);
 
@@ -166,9 +165,9 @@ final class LocalDirectoriesIT {
         assertThat(named.path("erased").asBoolean(true)).isFalse();
         assertThat(named.path("unsearched").toString()).contains("run records");
 
-        assertThat(herd.run("compliance", "find", "p1", "--json").out()).contains("out.parquet");
         Files.delete(runi.folder().resolve("teams/dept=a/0.csv"));
         JsonNode plan = herd.run("compliance", "erase", "p1", "--request", "--json").json();
+        assertThat(plan.path("targets").toString()).contains("out.parquet");
         runi.run("compliance", "approve", plan.path("request").asText()).exits(0);
 
         scenario("@source(\"parquet://id=all/**\", contract=\"Row\", columns-below=\"none\")", OUT);

@@ -258,7 +258,7 @@ final class SameFilesIT {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Sample.LONG ? 50 : 2);
+        return IntStream.range(0, Sample.LONG ? 50 : 1);
     }
 
     @ParameterizedTest
@@ -267,7 +267,7 @@ final class SameFilesIT {
         Random random = new Random(seed);
         String root = "seed" + seed + "/";
         List<String> paths = new ArrayList<>();
-        for (int i = 0; i < (Sample.LONG ? 25 : 12); i++) {
+        for (int i = 0; i < 25; i++) {
             paths.add(directory(random) + pick(random, NAMES) + ".csv");
             put(root, paths.getLast());
         }
