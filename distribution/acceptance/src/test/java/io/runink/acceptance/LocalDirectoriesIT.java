@@ -135,15 +135,26 @@ final class LocalDirectoriesIT {
     }
 
     @Test
-    void anIncrementalSourceAndItsReplayHaveTheColumns() throws IOException {
+    void anIncrementalSourceAndItsReplayHaveAPersonalColumnButDoNotRecordIt() throws IOException {
+        String contract = Files.readString(runi.folder().resolve("Row.java"));
+        runi.write("Row.java", contract.replace("String dept", "@Pii String dept"));
         scenario(
                 TEAMS.replace("**/*.csv", "dept=*/").replace(")", ", since=\"modified\")"),
-                "@sink(\"csv://out/\", mode=\"append\")",
+                "@sink(\"csv://out/\", mode=\"append\", reveal=\"dept\")",
                 "@dlq(\"json://rejected/\", mode=\"append\")");
         herd.complete("a.dsl");
         runi.write("teams/dept=c/0.csv", "id,size\np3,3\np4,many\n");
-        String run = herd.complete("a.dsl").path("run").asText();
+        runi.write("teams/dept=c/_SUCCESS", "");
+        JsonNode report = herd.complete("a.dsl");
+        String run = report.path("run").asText();
         assertThat(rows("out/" + run + ".csv")).containsExactly("p3,c,3");
+        assertThat(report.toString())
+                .contains("RNK-STORAGE-014", "dept=***/0.csv", "dept=***/_SUCCESS")
+                .doesNotContain("dept=c");
+        assertThat(runi.folder().resolve("rejected/" + run + ".json"))
+                .content()
+                .contains("dept=***")
+                .doesNotContain("dept=c");
 
         JsonNode replay =
                 runi.run("quarantine", "replay", run, "--set", "size = 4", "--json")

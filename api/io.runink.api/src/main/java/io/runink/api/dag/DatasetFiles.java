@@ -43,7 +43,8 @@ public final class DatasetFiles {
 
     /**
      * The option that the agent sets if a scenario has specified {@link #COLUMNS_BELOW}. The
-     * directories then override the values of files without a warning.
+     * directories then override the values of files without a warning. A preview always specifies
+     * both options.
      */
     public static final String COLUMNS_CHOSEN = "columns-chosen";
 

@@ -43,7 +43,7 @@ public final class FileSequence implements SourceReader {
     }
 
     private PartitionColumns columns() {
-        return new PartitionColumns(context.columns(), context.contract(), "", null);
+        return StoredRows.columns(context, "");
     }
 
     private SourceReader reader(InputStream bytes) {

@@ -1,6 +1,7 @@
 package io.runink.spi.storage;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.error.Problem;
 import io.runink.spi.connector.ColumnNames;
@@ -29,8 +30,13 @@ final class PartitionColumns implements SourceColumns {
     private final Contract contract;
     private final String file;
 
-    /** Null for a remote file and in a preview, where the file's own values are not compared. */
-    private final StoredRows.@Nullable Values local;
+    private final StoredRows.Values values;
+
+    /** Whether the scenario has chosen the values of the directories, so they cause no warning. */
+    private final boolean chosen;
+
+    /** Whether a run reads a local file, to which release 1.1.0 added no columns. */
+    private final boolean local;
 
     private final List<Partition> partitions = new ArrayList<>();
 
@@ -42,6 +48,7 @@ final class PartitionColumns implements SourceColumns {
 
     private static final class Partition {
         private final String name;
+        private final @Nullable Field field;
         private final byte @Nullable [] value;
         private int column = NONE;
 
@@ -56,8 +63,9 @@ final class PartitionColumns implements SourceColumns {
 
         private boolean warned;
 
-        Partition(String name, @Nullable String value) {
+        Partition(String name, @Nullable Field field, @Nullable String value) {
             this.name = name;
+            this.field = field;
             this.value = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
             this.agreed = this.value == null ? new byte[0] : this.value;
         }
@@ -76,23 +84,53 @@ final class PartitionColumns implements SourceColumns {
      * Creates the columns of one file.
      *
      * @param file the part of its path whose directories supply columns
-     * @param local null for a remote file
      */
     PartitionColumns(
             SourceColumns columns,
             Contract contract,
             String file,
-            StoredRows.@Nullable Values local) {
+            StoredRows.Values values,
+            boolean chosen,
+            boolean local) {
         this.columns = columns;
         this.contract = contract;
         this.file = file;
-        this.local = columns.preview() ? null : local;
+        this.values = values;
+        this.chosen = chosen;
+        this.local = local && !columns.preview();
         Partitions.of(file)
                 .forEach((name, value) -> {
                     if (columns.known(List.of(name)) > 0) {
-                        partitions.add(new Partition(name, value));
+                        Field field = field(name);
+                        partitions.add(new Partition(name, field, spelled(name, field, value)));
                     }
                 });
+    }
+
+    /** Returns a directory's value in the source's formats, which the batch applies to all text. */
+    private @Nullable String spelled(String name, @Nullable Field field, @Nullable String value) {
+        if (field == null || value == null) {
+            return value;
+        }
+        String spelled = values.spelled(field, value);
+        // Release 1.1.0 applied the formats to the directories of remote files.
+        if (!local && !chosen && !values.same(field, value, spelled)) {
+            columns.warn(
+                    StorageError.CANONICAL.problem(
+                            ("directories named '%s=…' have values that are read as they stand,"
+                                            + " although 'decimal' or 'dates' would change them in"
+                                            + " a file")
+                                    .formatted(name),
+                            "if that is right, add columns-below=\".\" to the source; otherwise"
+                                    + " declare the column as a String and convert it in a step"));
+        }
+        return spelled;
+    }
+
+    /** Returns the contract's field for a name; null if it has none, and in a preview. */
+    private @Nullable Field field(String name) {
+        int column = columns.preview() ? NONE : new ColumnNames(contract.fields()).find(name);
+        return column == NONE ? null : contract.fields().get(column);
     }
 
     /** Supplies the partition values, which are the same for every row. */
@@ -163,7 +201,7 @@ final class PartitionColumns implements SourceColumns {
         }
     }
 
-    /** Earlier releases returned a local file's own values, so their loss is reported. */
+    /** Reports the loss of a file's own value, once for each file. */
     private void compare(Partition partition, byte[] utf8, int offset, int length) {
         byte[] agreed = partition.agreed;
         if (partition.warned
@@ -171,20 +209,20 @@ final class PartitionColumns implements SourceColumns {
             return;
         }
         String own = new String(utf8, offset, length, StandardCharsets.UTF_8);
-        if (local != null && local.same(partition.column, own, partition.text())) {
+        if (values.same(partition.field, own, partition.text())) {
             partition.agreed = Arrays.copyOfRange(utf8, offset, offset + length);
             return;
         }
         partition.warned = true;
-        if (local == null) {
+        if (!local && assumed) {
             warn(StorageError.FIELDS_AMBIGUOUS.problem(doubt() + outcome(true), layoutRemedy()));
             return;
         }
+        String column = "that column" + (preview() ? "" : " of contract '" + contract.name() + "'");
         warn(
                 StorageError.OVERRIDDEN.problem(
-                        ("directories named '%s=…' override different values that local files have"
-                                        + " in that column of contract '%s'")
-                                .formatted(partition.name, contract.name()),
+                        "directories named '%s=…' override different values that files have in %s"
+                                .formatted(partition.name, column),
                         "to read the values of the files, add columns-below=\"none\" to the"
                                 + " source; to keep those of the directories, add"
                                 + " columns-below=\".\""));
@@ -197,9 +235,18 @@ final class PartitionColumns implements SourceColumns {
         }
     }
 
-    private boolean partition(String name) {
+    /** Returns the partition that supplies a file's column; null if there is none. */
+    private @Nullable Partition partition(String name) {
         String folded = ColumnNames.fold(name);
-        return partitions.stream().anyMatch(it -> ColumnNames.fold(it.name).equals(folded));
+        for (Partition it : partitions) {
+            // A contract can have separate columns for two spellings of a name.
+            if (it.name.equals(name)
+                    || (ColumnNames.fold(it.name).equals(folded)
+                            && (preview() || same(name, it)))) {
+                return it;
+            }
+        }
+        return null;
     }
 
     @Override
@@ -207,7 +254,7 @@ final class PartitionColumns implements SourceColumns {
         List<String> all = new ArrayList<>();
         int[] places = new int[names.size()];
         for (int i = 0; i < places.length; i++) {
-            places[i] = partition(names.get(i)) ? NONE : all.size();
+            places[i] = partition(names.get(i)) != null ? NONE : all.size();
             if (places[i] != NONE) {
                 all.add(names.get(i));
             }
@@ -226,23 +273,18 @@ final class PartitionColumns implements SourceColumns {
 
     @Override
     public int find(String name) {
-        return partition(name) ? stored(name) : columns.find(name);
+        return partition(name) != null ? stored(name) : columns.find(name);
     }
 
     /** Returns the column that receives a file's own values of a partition column. */
     private int stored(String name) {
-        if (local == null && !assumed) {
+        Partition partition = partition(name);
+        if (partition == null || chosen) {
             return NONE;
         }
         declare();
-        int column = columns.find(name);
-        for (Partition partition : partitions) {
-            if (partition.column == column && column != NONE) {
-                partition.stored = true;
-                return column;
-            }
-        }
-        return NONE;
+        partition.stored = partition.column != NONE;
+        return partition.column;
     }
 
     @Override
@@ -262,7 +304,7 @@ final class PartitionColumns implements SourceColumns {
 
     @Override
     public void declare(List<DeclaredColumn> all) {
-        columns.declare(all.stream().filter(it -> !partition(it.name())).toList());
+        columns.declare(all.stream().filter(it -> partition(it.name()) == null).toList());
     }
 
     @Override
@@ -315,7 +357,7 @@ final class PartitionColumns implements SourceColumns {
         if (columns.preview()) {
             return columns.positions(count);
         }
-        return local == null ? own : all;
+        return local ? all : own;
     }
 
     /**
@@ -341,27 +383,29 @@ final class PartitionColumns implements SourceColumns {
         boolean whole;
         boolean doubtful;
         if (fitsAll) {
-            whole = !fitsOwn || local != null;
+            whole = !fitsOwn || local;
             // A local file's different values have a separate warning.
-            doubtful = fitsOwn || (!repeats && local == null);
+            doubtful = fitsOwn || (!repeats && !local);
         } else if (fitsOwn) {
             whole = repeats && first.stream().anyMatch(it -> whole(List.of(it), all, own));
             doubtful = repeats && !whole;
         } else {
             // These records are rejected in either layout, but a few others may be read.
-            whole = repeats || local != null;
+            whole = repeats || local;
             doubtful = false;
         }
-        List<String> chosen = whole ? all : own;
+        List<String> layout = whole ? all : own;
         if (doubtful && !preview()) {
-            if (exposes(repeats ? all : own, chosen)) {
+            if (exposes(repeats ? all : own, layout)) {
                 throw StorageError.FIELDS_AMBIGUOUS.exception(
                         doubt() + ", so personal data could reach another column", layoutRemedy());
             }
             warn(StorageError.FIELDS_AMBIGUOUS.problem(doubt() + outcome(whole), layoutRemedy()));
+            // That warning covers a remote file's different values.
+            partitions.forEach(it -> it.warned = !local);
         }
         assumed = whole && !doubtful && !preview();
-        return chosen;
+        return layout;
     }
 
     /**
@@ -397,8 +441,7 @@ final class PartitionColumns implements SourceColumns {
             for (Partition partition : partitions) {
                 if (same(all.get(i), partition)) {
                     int field = i;
-                    String value = partition.text().strip();
-                    if (records.stream().anyMatch(it -> !it.get(field).strip().equals(value))) {
+                    if (!records.stream().allMatch(it -> repeats(it.get(field), partition))) {
                         return false;
                     }
                     compared = true;
@@ -408,15 +451,19 @@ final class PartitionColumns implements SourceColumns {
         return compared;
     }
 
+    private boolean repeats(String text, Partition partition) {
+        return values.same(partition.field, text.strip(), partition.text().strip());
+    }
+
     /**
      * Returns whether reading a file in one layout puts a personal value into an unprotected
      * column, if it has the layout that its values suggest.
      */
-    private boolean exposes(List<String> suggested, List<String> chosen) {
-        return IntStream.range(0, Math.min(suggested.size(), chosen.size()))
+    private boolean exposes(List<String> suggested, List<String> layout) {
+        return IntStream.range(0, Math.min(suggested.size(), layout.size()))
                 // A field in the place of a directory's column is discarded.
-                .filter(i -> !supplied(chosen.get(i)))
-                .anyMatch(i -> sensitive(suggested.get(i)) && !sensitive(chosen.get(i)));
+                .filter(i -> !supplied(layout.get(i)))
+                .anyMatch(i -> sensitive(suggested.get(i)) && !sensitive(layout.get(i)));
     }
 
     private boolean sensitive(String name) {
@@ -434,11 +481,9 @@ final class PartitionColumns implements SourceColumns {
         return ", and it is read as if it " + (whole ? "has" : "lacks") + " it";
     }
 
-    private String layoutRemedy() {
-        return "if the file lacks that column, declare the column last in the contract; otherwise "
-                + (local == null
-                        ? "give the files a header"
-                        : "add columns-below=\"none\" to the source");
+    private static String layoutRemedy() {
+        return "if the file lacks that column, declare the column last in the contract; otherwise"
+                + " add columns-below=\"none\" to the source";
     }
 
     private boolean supplied(String name) {

@@ -1,5 +1,8 @@
 package io.runink.spi.storage;
 
+import io.runink.api.dag.DatasetFiles;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +32,31 @@ final class Partitions {
         return values;
     }
 
-    /** Decodes percent escapes as in a URL, but leaves plus signs unchanged. */
+    /**
+     * Returns the part of a remote file's name whose directories supply columns.
+     *
+     * @param option the value of {@code columns-below}; the directories that the name shares with
+     *     it are removed
+     */
+    static String below(String option, String name) {
+        if (option.equals(DatasetFiles.NO_COLUMNS)) {
+            return "";
+        }
+        String rest = name.replaceFirst("^/+", "");
+        for (String directory : option.split("/", -1)) {
+            if (rest.startsWith(directory + "/")) {
+                rest = rest.substring(directory.length() + 1);
+            } else if (!directory.isEmpty() && !directory.equals(".")) {
+                break;
+            }
+        }
+        return rest;
+    }
+
+    /**
+     * Decodes percent escapes as in a URL, but leaves plus signs unchanged. If the result is not
+     * UTF-8, the text is returned as written, so that different values remain different.
+     */
     private static String decoded(String text) {
         if (text.indexOf('%') < 0) {
             return text;
@@ -47,6 +74,13 @@ final class Partitions {
                 to[length++] = from[i];
             }
         }
-        return new String(to, 0, length, StandardCharsets.UTF_8);
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(to, 0, length))
+                    .toString();
+        } catch (CharacterCodingException _) {
+            return text;
+        }
     }
 }

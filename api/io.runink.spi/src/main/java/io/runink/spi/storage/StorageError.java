@@ -22,7 +22,7 @@ public enum StorageError implements ErrorCode {
     READ_AGAIN("RNK-STORAGE-007"),
     /** Only some of the files that an engine wrote were published. */
     PARTLY_PUBLISHED("RNK-STORAGE-008"),
-    /** A warning: a directory's name overrides other values in a local file. */
+    /** A warning: a directory's name overrides other values in a file. */
     OVERRIDDEN("RNK-STORAGE-009"),
     /** It is unclear whether a file without a header has the columns of its directories. */
     FIELDS_AMBIGUOUS("RNK-STORAGE-010"),
@@ -31,7 +31,11 @@ public enum StorageError implements ErrorCode {
     /** A warning: a pattern matches directories where its author may have meant files. */
     DIRECTORIES("RNK-STORAGE-012"),
     /** A warning: a remote source has skipped a link to a directory. */
-    LINKS("RNK-STORAGE-013");
+    LINKS("RNK-STORAGE-013"),
+    /** A warning: the paths of a source's files have the values of a personal column. */
+    PERSONAL_PATHS("RNK-STORAGE-014"),
+    /** A warning: the source's formats would read the value of a remote directory differently. */
+    CANONICAL("RNK-STORAGE-015");
 
     private final String code;
 

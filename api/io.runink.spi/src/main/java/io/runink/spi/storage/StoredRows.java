@@ -1,13 +1,17 @@
 package io.runink.spi.storage;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
+import io.runink.api.dag.DatasetFiles;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of one stored file, and adds the partition columns from its path. */
 public final class StoredRows implements SourceReader {
@@ -28,7 +32,7 @@ public final class StoredRows implements SourceReader {
     public StoredRows(
             SourceContext context, String uri, String name, InputStream input, long before) {
         this(
-                new PartitionColumns(context.columns(), context.contract(), name, null),
+                columns(context, name),
                 input,
                 before,
                 columns -> context.format().source(uri, input, context.contract(), columns));
@@ -45,17 +49,39 @@ public final class StoredRows implements SourceReader {
         this.before = before;
     }
 
-    /** Compares the values of a source. */
+    /** Returns the columns of a remote file. */
+    static PartitionColumns columns(SourceContext context, String name) {
+        Optional<String> below = context.option(DatasetFiles.COLUMNS_BELOW);
+        return new PartitionColumns(
+                context.columns(),
+                context.contract(),
+                below.map(it -> Partitions.below(it, name)).orElse(name),
+                context.format() instanceof Values it ? it : (_, one, other) -> one.equals(other),
+                below.isPresent(),
+                false);
+    }
+
+    /** The formats of a source's values. The platform's file formats implement it. */
     public interface Values {
 
-        /** Returns whether two strings are the same value of a column. Null is an empty string. */
-        boolean same(int column, String one, String other);
+        /**
+         * Returns whether two strings are the same value. Null is an empty string.
+         *
+         * @param column null in a preview, which knows no types
+         */
+        boolean same(@Nullable Field column, String one, String other);
+
+        /** Returns a value in the source's formats if it is canonical, and otherwise unchanged. */
+        default String spelled(Field column, String value) {
+            return value;
+        }
     }
 
     /**
      * Opens a local file, which the caller closes.
      *
      * @param name the part of the file's path whose directories can supply columns
+     * @param chosen whether the directories override the file's values without a warning
      * @param open creates the format's reader, given the columns that it must use
      */
     public static SourceReader of(
@@ -63,11 +89,12 @@ public final class StoredRows implements SourceReader {
             Contract contract,
             String name,
             Values values,
+            boolean chosen,
             Function<SourceColumns, SourceReader> open) {
         return Partitions.of(name).isEmpty()
                 ? open.apply(columns)
                 : new StoredRows(
-                        new PartitionColumns(columns, contract, name, values),
+                        new PartitionColumns(columns, contract, name, values, chosen, true),
                         InputStream.nullInputStream(),
                         0,
                         open);

@@ -20,15 +20,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A file without a header below {@code day=7/} never loses or moves a value silently. */
+/** A file below a directory such as {@code day=7/} never loses or moves a value silently. */
 final class DirectoryColumnsTest {
 
     /** The outcomes are the rows and the warnings; an empty remote one equals the local one. */
@@ -75,12 +77,48 @@ final class DirectoryColumnsTest {
                     id day MAIL B ; 1,7,m   ; 1|7|7|m 010     ; 1|7|7|m 010
                     ID day a b    ; 1,7,m   ; 1|7|7|m 010     ; 1|7|7|m 010
                     id day MAIL a ; 1,x,m,y ; 1|7|m|y 009     ; 1|7|m|y 010
+                    id day a MAIL ; 1,07,m, ; 1|7|m|- 010     ; 1|7|07|m 010
+                    id day MAIL a ; 1,07,m,y ; 1|7|m|y        ;  1|7|m|y
                     id day MAIL a ; 1,m,x   ; 1|7|m|x         ; 1|7|m|x
                     """)
     void aRunFailsOnlyIfAPersonalValueWouldProbablyLoseItsProtection(
             String columns, String lines, String local, String remote) throws IOException {
         assertThat(outcome(true, columns, lines)).isEqualTo(local);
         assertThat(outcome(false, columns, lines)).isEqualTo(remote);
+    }
+
+    /** The file has a header. Local and remote outcomes are equal unless both are listed. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    day=7       ; id,day 1,7  ; 1|7       ;
+                    day=7       ; id,day 1,07 ; 1|7       ;
+                    day=7       ; id,day 1,8  ; 1|7 009   ;
+                    day=7       ; id,day 1,   ; 1|7 009   ;
+                    D%20ay=7    ; id,day 1,8  ; 1|7 009   ;
+                    day=%C3%A9  ; id 1        ; 1|é       ;
+                    day=%FF     ; id 1        ; 1|%FF     ;
+                    day=a%20%C3 ; id 1        ; 1|a%20%C3 ;
+                    day=1.5     ; id 1        ; 1|1,5     ; 1|1,5 015
+                    """)
+    void noValueOfADirectoryOrAFileIsLostSilently(
+            String directory, String lines, String local, String remote) throws IOException {
+        String name = directory + "/p.csv";
+        assertThat(outcome(new Store(true, 1, new ArrayList<>(), name, Map.of()), "id day", lines))
+                .isEqualTo(local);
+        assertThat(outcome(new Store(false, 1, new ArrayList<>(), name, Map.of()), "id day", lines))
+                .isEqualTo(remote == null ? local : remote);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, 1|8", "., 0|7", "in/id=0, 1|7", "/in/id=0/day=7/, 1|8", "other/id=0, 0|7"})
+    void aRemoteSourceChoosesItsDirectoriesAndGetsNoWarning(String below, String row)
+            throws IOException {
+        Map<String, List<String>> options = Map.of("columns-below", List.of(below));
+        Store store = new Store(false, 1, new ArrayList<>(), "in/id=0/day=7/p.csv", options);
+        assertThat(outcome(store, "id day", "id,day 1,8")).isEqualTo(row);
     }
 
     @Test
@@ -101,6 +139,10 @@ final class DirectoryColumnsTest {
     }
 
     private static String outcome(boolean local, String columns, String lines) throws IOException {
+        return outcome(new Store(local, 0, new ArrayList<>()), columns, lines);
+    }
+
+    private static String outcome(Store store, String columns, String lines) throws IOException {
         List<Field> fields = new ArrayList<>();
         for (Field it : Samples.contract(columns.split(" +", -1)).fields()) {
             boolean personal = Character.isUpperCase(it.name().charAt(0));
@@ -108,7 +150,6 @@ final class DirectoryColumnsTest {
         }
         Contract contract =
                 new Contract("P", "p", "1.0.0", "", "P", fields, List.of(), null, null, null);
-        Store store = new Store(local, 0, new ArrayList<>());
         try {
             String rows = store.read(contract, lines);
             return (rows + String.join("", store.warnings())).replace("RNK-STORAGE-", " ");
@@ -118,8 +159,29 @@ final class DirectoryColumnsTest {
         }
     }
 
-    private record Store(boolean local, int headerLine, List<String> warnings)
-            implements Connector, FileFormat {
+    private record Store(
+            boolean local,
+            int headerLine,
+            List<String> warnings,
+            String name,
+            Map<String, List<String>> options)
+            implements Connector, FileFormat, StoredRows.Values {
+
+        Store(boolean local, int headerLine, List<String> warnings) {
+            this(local, headerLine, warnings, "day=7/p.csv", Map.of());
+        }
+
+        /** Leading zeros are another format of a value. */
+        @Override
+        public boolean same(@Nullable Field column, String one, String other) {
+            return one.replaceFirst("^0+", "").equals(other.replaceFirst("^0+", ""));
+        }
+
+        /** The source has a decimal comma. */
+        @Override
+        public String spelled(Field column, String value) {
+            return value.replace('.', ',');
+        }
 
         String read(Contract contract, String lines) throws IOException {
             byte[] file = Samples.utf8(lines.replace(' ', '\n') + "\n");
@@ -138,13 +200,13 @@ final class DirectoryColumnsTest {
             SourceColumns columns = new Warnings(given.columns(), warnings);
             Contract contract = given.contract();
             InputStream input = given.input();
-            String name = "day=7/p.csv";
             return local
                     ? StoredRows.of(
                             columns,
                             contract,
                             name,
-                            (_, one, other) -> one.equals(other),
+                            this,
+                            false,
                             it -> source(name, input, contract, it))
                     : new StoredRows(context(input, contract, columns), name, name, input, 0);
         }
@@ -156,6 +218,8 @@ final class DirectoryColumnsTest {
         }
 
         private SourceContext context(InputStream input, Contract contract, SourceColumns columns) {
+            Map<String, List<String>> all = new HashMap<>(options);
+            all.put("header-line", List.of(Integer.toString(headerLine)));
             return new SourceContext(
                     "csv://p.csv",
                     input,
@@ -163,7 +227,7 @@ final class DirectoryColumnsTest {
                     Map.of(),
                     Secrets.NONE,
                     Network.NONE,
-                    Map.of("header-line", List.of(Integer.toString(headerLine))),
+                    all,
                     columns,
                     "",
                     this);

@@ -27,6 +27,7 @@ import io.runink.posix.OpenMode;
 import io.runink.posix.Ownership;
 import io.runink.posix.Posix;
 import io.runink.spi.storage.StorageError;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -65,6 +66,9 @@ final class DatasetGrants {
 
     /** File names for the dead-letter queue, of sources that read only some of their files. */
     private final SortedMap<String, List<String>> named = new TreeMap<>();
+
+    /** Those of {@link #named} that a replay has specified. */
+    private final Map<String, List<String>> replayed = new HashMap<>();
 
     private final Map<String, UnreadFiles> skipped = new HashMap<>();
 
@@ -261,6 +265,7 @@ final class DatasetGrants {
         List<String> names = repairs.files().stream().map(Repairs.File::name).toList();
         if (names.stream().anyMatch(it -> !it.isEmpty())) {
             named.put(node.name(), names);
+            replayed.put(node.name(), names);
         }
         byte[] json = Json.bytes(repairs);
         granted.add(
@@ -269,13 +274,38 @@ final class DatasetGrants {
                 new Endpoint(Endpoint.Role.REPAIRS, node.name(), "", "", json.length));
     }
 
+    /** The index of rows needs real paths, because searches and erasures open the files. */
+    private void warnAboutPaths(PersonalDirectories personal) {
+        inputs().stream()
+                .filter(it -> {
+                    String path = it.path().replace(assignment.workspace() + "/", "");
+                    return !personal.hidden(path).equals(path);
+                })
+                .map(InputFile::source)
+                .distinct()
+                .forEach(source ->
+                        newFiles.warn(
+                                StorageError.PERSONAL_PATHS.problem(
+                                        ("source '%s' has a personal column in the names of"
+                                                        + " directories; reports and dead letters"
+                                                        + " hide its values, but the index for"
+                                                        + " 'runi why' stores the real paths")
+                                                .formatted(source),
+                                        "store that column in the files, and partition them by"
+                                                + " another column")));
+    }
+
     /** Passes the names of the input files to the writer of the dead-letter queue. */
-    void names(Dag dag) {
+    void names(Dag dag, PersonalDirectories personal) {
+        warnAboutPaths(personal);
         if (several.isEmpty() && named.isEmpty()) {
             return;
         }
         SortedMap<String, List<String>> all = new TreeMap<>(InputFeed.names(several));
         all.putAll(named);
+        all.replaceAll((_, files) -> files.stream().map(personal::coded).toList());
+        // The repairs of a replay refer to these names, so they must not change.
+        all.putAll(replayed);
         byte[] names = Json.bytes(new FileNames(all));
         dag.nodes(Node.Dlq.class)
                 .map(it -> assignment.plan().sliceOf(it.name()))

@@ -20,6 +20,7 @@ import io.runink.posix.OpenMode;
 import io.runink.posix.Posix;
 import io.runink.spi.isolation.LaunchSpec;
 import io.runink.support.erasure.Suppression;
+import io.runink.support.run.PersonalDirectories;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -126,6 +127,7 @@ public final class Grants implements AutoCloseable {
             Path home,
             RepairedSources repaired,
             ModifiedFileFilter newFiles,
+            PersonalDirectories personal,
             RunStreams wires) {
         Grants grants = new Grants(assignment, archive.dag(), home, repaired, newFiles);
         Dag dag = archive.dag().at(assignment.uris());
@@ -152,7 +154,7 @@ public final class Grants implements AutoCloseable {
                     grants.add(slice, network, egress.endpoint(slice.name(), assignment.plan()));
                 }
             }
-            grants.datasets.names(dag);
+            grants.datasets.names(dag, personal);
             EdgeGrants.open(assignment, wires, grants::add);
             return grants;
         } catch (RuninkException e) {

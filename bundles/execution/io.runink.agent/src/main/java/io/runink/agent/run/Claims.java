@@ -132,6 +132,7 @@ final class Claims {
     private static Map<String, String> chosen(Dag dag) {
         return dag.nodes(Node.Source.class)
                 .filter(it -> it.options().containsKey(DatasetFiles.COLUMNS_BELOW))
+                .filter(it -> !it.options().containsKey(DatasetFiles.COLUMNS_CHOSEN))
                 .collect(Collectors.toMap(Node::name, _ -> "true"));
     }
 

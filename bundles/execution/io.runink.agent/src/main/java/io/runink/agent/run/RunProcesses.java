@@ -34,6 +34,7 @@ import io.runink.api.run.SlicePool;
 import io.runink.api.slice.Claim;
 import io.runink.api.slice.SliceMessage;
 import io.runink.support.erasure.Suppression;
+import io.runink.support.run.PersonalDirectories;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,6 +82,7 @@ final class RunProcesses {
     private final StartSchedule schedule;
     private final SourceBookmarks bookmarks;
     private final ModifiedFileFilter newFiles;
+    private final PersonalDirectories personal;
     private final long expectedBytes;
     private final SinkCoverage coverage;
     private final SliceDemand demand;
@@ -107,6 +109,7 @@ final class RunProcesses {
         this.bookmarks = bookmarks;
         this.coverage = coverage;
         this.newFiles = new ModifiedFileFilter(archive.dag(), bookmarks.from());
+        this.personal = PersonalDirectories.of(archive.dag(), services.barn().id());
         this.expectedBytes =
                 ExpectedInput.ofLastRun(record.herd(), record.scenario(), image.runs().values());
         this.assignment = assignment;
@@ -131,6 +134,7 @@ final class RunProcesses {
                         home,
                         services.repairs().open(assignment.replay()),
                         newFiles,
+                        personal,
                         wires);
         erased.ifPresent(it -> wires.slices().forEach(slice -> grants.suppress(slice, it)));
         unreadKeys = erased.map(ErasedKeyFiles::warnings).orElse(List.of());
@@ -145,6 +149,11 @@ final class RunProcesses {
                         .map(it -> it.skipping(skipped.getOrDefault(it.name(), it.unread())))
                         .toList(),
                 report.balance());
+    }
+
+    /** Hides the personal values in the paths that a report contains. */
+    RunReport withoutPersonalPaths(RunReport report) {
+        return personal.hidden(report);
     }
 
     /** Returns the warnings that are known after {@link #grants}. */

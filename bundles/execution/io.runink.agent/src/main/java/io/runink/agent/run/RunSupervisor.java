@@ -331,9 +331,10 @@ public final class RunSupervisor implements Runnable {
                         stages.all());
         // No origin means that some node runs the first release. It would not store the newer
         // fields, and its state would diverge.
-        return record.origin() == null
-                ? report.asFirstRelease()
-                : processes.withUnreadFiles(report);
+        return processes.withoutPersonalPaths(
+                record.origin() == null
+                        ? report.asFirstRelease()
+                        : processes.withUnreadFiles(report));
     }
 
     private Duration sinceRequest() {

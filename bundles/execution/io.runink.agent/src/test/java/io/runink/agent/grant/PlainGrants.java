@@ -6,6 +6,7 @@ import io.runink.api.dag.DagArchive;
 import io.runink.api.plan.Assignment;
 import io.runink.api.secret.SecretProvider;
 import io.runink.api.slice.RepairedSources;
+import io.runink.support.run.PersonalDirectories;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ public final class PlainGrants {
                 home,
                 new RepairedSources(new TreeMap<>()),
                 new ModifiedFileFilter(archive.dag(), Map.of()),
+                PersonalDirectories.of(archive.dag(), ""),
                 RunStreams.none(assignment));
     }
 }

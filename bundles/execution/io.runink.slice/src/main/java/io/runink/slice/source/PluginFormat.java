@@ -1,6 +1,8 @@
 package io.runink.slice.source;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
+import io.runink.slice.source.SourceOpener.DirectoryValues;
 import io.runink.spi.connector.Connector;
 import io.runink.spi.connector.FileFormat;
 import io.runink.spi.connector.Network;
@@ -10,11 +12,13 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.secret.Secrets;
+import io.runink.spi.storage.StoredRows;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes files in a storage through the connector of their format. That connector gets
@@ -25,7 +29,7 @@ import java.util.Map;
  */
 public record PluginFormat(
         Connector connector, Map<String, String> settings, Map<String, List<String>> options)
-        implements FileFormat {
+        implements FileFormat, StoredRows.Values {
 
     @Override
     public String scheme() {
@@ -51,6 +55,16 @@ public record PluginFormat(
     public SinkWriter sink(String uri, OutputStream output) {
         return connector.sink(
                 new SinkContext(uri, output, settings, Secrets.NONE, Network.NONE, options));
+    }
+
+    @Override
+    public boolean same(@Nullable Field column, String one, String other) {
+        return new DirectoryValues(options).same(column, one, other);
+    }
+
+    @Override
+    public String spelled(Field column, String value) {
+        return new DirectoryValues(options).spelled(column, value);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.runink.slice.source;
 
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
+import io.runink.api.contract.DataType.Kind;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
@@ -24,11 +25,17 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the readers of a source.
@@ -59,42 +66,13 @@ public record SourceOpener(
         InputStream input =
                 FormatInput.of(
                         connector.service(), file.uri(), file.input(), node.options(), columns);
-        boolean chosen = node.options().containsKey(DatasetFiles.COLUMNS_CHOSEN);
         return StoredRows.of(
                 columns,
                 contract,
                 catalogue() ? "" : name,
-                (column, one, other) ->
-                        chosen || canonical(column, one).equals(canonical(column, other)),
+                new DirectoryValues(node.options()),
+                List.of("true").equals(node.options().get(DatasetFiles.COLUMNS_CHOSEN)),
                 it -> reader(context(file.uri(), input, it)));
-    }
-
-    /** Returns a string that is equal for all formats of a value, such as {@code 01} and 1. */
-    private String canonical(int column, String value) {
-        Field field = contract.fields().get(column);
-        String text =
-                switch (new ValueNormalizer(contract.fields(), node.options())
-                        .read(column, value)) {
-                    case Read.Absent _ -> "";
-                    case Read.Text it -> it.text();
-                    case Read.Same _, Read.Refused _ ->
-                            field.missing().contains(value) ? "" : value;
-                };
-        DataType.Kind kind = field.type().kind();
-        try {
-            return switch (kind) {
-                case BOOLEAN -> text.toLowerCase(Locale.ROOT);
-                case TIME -> LocalTime.parse(text).toString();
-                case TIMESTAMP ->
-                        OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toString();
-                default ->
-                        kind.numeric()
-                                ? new BigDecimal(text.strip()).stripTrailingZeros().toString()
-                                : text;
-            };
-        } catch (DateTimeException | NumberFormatException | ArithmeticException _) {
-            return text;
-        }
     }
 
     /**
@@ -166,5 +144,117 @@ public record SourceOpener(
                     "at most " + SourceReader.BOOKMARK_BYTES_MAX);
         }
         return answered.isEmpty() ? Map.of() : Map.of(node.name(), answered);
+    }
+
+    /**
+     * Relates the values of {@code name=value} directories to those of a source's files.
+     * Placeholders and partitioned sinks write canonical text into a directory's name, whatever
+     * formats files have.
+     *
+     * @param options the options of the source
+     */
+    record DirectoryValues(Map<String, List<String>> options) implements StoredRows.Values {
+
+        /** A preview knows no types, so it tries each one that has several formats. */
+        private static final List<Field> UNTYPED =
+                Stream.of(Kind.FLOAT64, Kind.BOOLEAN, Kind.DATE, Kind.TIME, Kind.TIMESTAMP)
+                        .map(it -> new Field("value", "value", DataType.of(it), false, null, null))
+                        .toList();
+
+        @Override
+        public boolean same(@Nullable Field column, String one, String other) {
+            return column == null
+                    ? UNTYPED.stream()
+                            .anyMatch(
+                                    it -> same(it, one, other) || same(it, one, spelled(it, other)))
+                    : read(column, one).equals(read(column, other));
+        }
+
+        @Override
+        public String spelled(Field column, String value) {
+            Kind kind = column.type().kind();
+            String read = read(column, value);
+            if (read.isEmpty()) {
+                // It is a marker of a missing value.
+                return value;
+            }
+            String meant = canonical(kind, value);
+            return spellings(kind, value)
+                    .filter(it -> read(column, it).equals(meant))
+                    .findFirst()
+                    .orElse(value);
+        }
+
+        /**
+         * Returns candidates in the source's formats; none unless the value is valid as it stands.
+         */
+        private Stream<String> spellings(Kind kind, String value) {
+            if (kind.numeric()) {
+                return kind.integer()
+                        ? Stream.empty()
+                        : option("decimal").map(mark -> value.replace(".", mark));
+            }
+            return time(kind, value).stream()
+                    .flatMap(time -> option("dates").flatMap(it -> formatted(time, it)));
+        }
+
+        private Stream<String> option(String name) {
+            return options.getOrDefault(name, List.of()).stream();
+        }
+
+        private static Stream<String> formatted(Temporal time, String pattern) {
+            try {
+                return Stream.of(DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time));
+            } catch (DateTimeException _) {
+                // The pattern is for another type.
+                return Stream.empty();
+            }
+        }
+
+        /**
+         * Returns the canonical text of a value in the source's formats; empty if it is missing.
+         */
+        private String read(Field column, String value) {
+            return canonical(
+                    column.type().kind(),
+                    switch (new ValueNormalizer(List.of(column), options).read(0, value)) {
+                        case Read.Absent _ -> "";
+                        case Read.Text it -> it.text();
+                        case Read.Same _, Read.Refused _ ->
+                                column.missing().contains(value) ? "" : value;
+                    });
+        }
+
+        /** Returns a string that is equal for all forms of a value, such as {@code 01} and 1. */
+        private static String canonical(Kind kind, String text) {
+            if (kind == Kind.BOOLEAN) {
+                String lower = text.toLowerCase(Locale.ROOT);
+                return lower.equals("true") || lower.equals("false") ? lower : text;
+            }
+            if (!kind.numeric()) {
+                return time(kind, text)
+                        .map(it -> it instanceof OffsetDateTime at ? at.toInstant() : it)
+                        .map(Object::toString)
+                        .orElse(text);
+            }
+            try {
+                return new BigDecimal(text.strip()).stripTrailingZeros().toString();
+            } catch (NumberFormatException | ArithmeticException _) {
+                return text;
+            }
+        }
+
+        private static Optional<Temporal> time(Kind kind, String text) {
+            try {
+                return switch (kind) {
+                    case DATE -> Optional.of(LocalDate.parse(text));
+                    case TIME -> Optional.of(LocalTime.parse(text));
+                    case TIMESTAMP -> Optional.of(OffsetDateTime.parse(text.replace(' ', 'T')));
+                    default -> Optional.empty();
+                };
+            } catch (DateTimeException _) {
+                return Optional.empty();
+            }
+        }
     }
 }

@@ -28,6 +28,7 @@ import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.home.FileKind;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -371,8 +372,8 @@ record RejectedRows(
                                 .anyMatch(it -> at(it, part(keys, it), row));
     }
 
-    private static boolean named(InputFile file, String text) {
-        return text.isEmpty() || file.path().endsWith("/" + text);
+    private boolean named(InputFile file, String text) {
+        return text.isEmpty() || PersonalDirectories.means(text, file.path(), context.barn().id());
     }
 
     private static String part(RejectedKeys keys, InputFile file) {

@@ -137,7 +137,8 @@ final class RunComparison {
     private static Map<String, String> digests(Input input) {
         Map<String, String> digests = new TreeMap<>();
         for (InputFile file : input.files()) {
-            digests.put(file.name(), file.sha256());
+            // Files have the same name if a personal value in it is hidden.
+            digests.merge(file.name(), file.sha256(), String::concat);
         }
         return digests;
     }

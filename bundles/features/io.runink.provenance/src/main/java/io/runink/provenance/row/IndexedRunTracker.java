@@ -41,6 +41,7 @@ public record IndexedRunTracker(
                 new RecordedRows(
                         context.caller(),
                         context.kernel(),
+                        context.barn().id(),
                         run,
                         dag,
                         dag.nodes().stream().map(Node::name).collect(Collectors.toSet()));

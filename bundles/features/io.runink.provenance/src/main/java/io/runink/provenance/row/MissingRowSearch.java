@@ -184,7 +184,13 @@ public final class MissingRowSearch {
                         RowSearch.ROWS_MAX);
         List<RowSearch.Found> found = rowSearch.get().find(context.caller(), search).exact();
         Map<RowSearch.Found, SourceRowOutcome> fates =
-                new RecordedRows(context.caller(), context.kernel(), run, dag, scope)
+                new RecordedRows(
+                                context.caller(),
+                                context.kernel(),
+                                context.barn().id(),
+                                run,
+                                dag,
+                                scope)
                         .withQueue(buckets)
                         .fates(source, found);
         Map<RowSearch.Found, SourceRowOutcome> open = new LinkedHashMap<>(fates);
@@ -263,6 +269,7 @@ public final class MissingRowSearch {
                         new RecordedRows(
                                         context.caller(),
                                         context.kernel(),
+                                        context.barn().id(),
                                         other,
                                         dag,
                                         scope(dag, then))

@@ -14,6 +14,7 @@ import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowProvenance.SourceRow;
 import io.runink.support.home.FileKind;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the nodes to consider
  */
-record RecordedRows(Caller caller, KernelInfo kernel, RunRecord run, Dag dag, Set<String> scope) {
+record RecordedRows(
+        Caller caller, KernelInfo kernel, String barn, RunRecord run, Dag dag, Set<String> scope) {
 
     /** Returns the recorded outcome of each row of a source. */
     Map<RowSearch.Found, SourceRowOutcome> fates(Node.Source source, List<RowSearch.Found> found)
@@ -45,16 +47,17 @@ record RecordedRows(Caller caller, KernelInfo kernel, RunRecord run, Dag dag, Se
         RunRows rows =
                 index == null
                         ? new RunRows(Map.of(), Map.of())
-                        : RunRows.of(dag, source, found, run.run(), index, queue());
+                        : RunRows.of(dag, source, found, run.run(), index, barn, queue());
         Map<RowOrigin, List<SourceRowOutcome.Place>> written =
                 index == null ? Map.of() : written(index, Set.copyOf(rows.origins().values()));
+        PersonalDirectories personal = PersonalDirectories.of(dag, barn);
         Map<RowSearch.Found, SourceRowOutcome> fates = new LinkedHashMap<>();
         for (RowSearch.Found row : found) {
             RowOrigin origin = rows.origins().get(row);
             SourceRow from =
                     SourceRows.of(
                             source,
-                            caller.workspace().shown(Path.of(row.file().path())),
+                            personal.hidden(caller.workspace().shown(Path.of(row.file().path()))),
                             row.line(),
                             index != null && origin == null);
             RejectedRow rejected = rows.rejected(row);

@@ -10,6 +10,7 @@ import io.runink.api.origin.RowOrigin;
 import io.runink.api.origin.RowPosition;
 import io.runink.service.provenance.RowProvenance.ViolatedRule;
 import io.runink.service.quarantine.DeadLetter;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,7 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
      * @param run the run that rejected them; a later run may have replaced the file
      */
     static Map<RowOrigin, RejectedRow> find(
-            Dag dag, String run, Path queue, RowIndex index, Set<RowOrigin> requested)
+            Dag dag, String run, Path queue, RowIndex index, String barn, Set<RowOrigin> requested)
             throws IOException {
         Map<RowOrigin, RejectedRow> found = new HashMap<>();
         if (!Files.isRegularFile(queue)) {
@@ -77,7 +78,7 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
             lines.flatMap(it -> read(dag, it).stream())
                     .filter(it -> it.letter().run().equals(run))
                     .forEach(it -> {
-                        RowOrigin origin = it.origin(dag, index);
+                        RowOrigin origin = it.origin(dag, index, barn);
                         if (requested.contains(origin)) {
                             found.put(origin, it);
                         }
@@ -89,14 +90,19 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
         return found;
     }
 
-    /** Returns the position of the row in its source. */
+    /** Returns the position of a row whose file's name hides no value. */
     RowOrigin origin(Dag dag, RowIndex index) {
+        return origin(dag, index, "");
+    }
+
+    /** Returns the position of the row in its source, given the ID of the Barn. */
+    RowOrigin origin(Dag dag, RowIndex index, String barn) {
         Node node = dag.node(letter.source());
         String file = letter.file();
         int number = 0;
         List<InputFile> files = index.inputs(letter.source());
         for (int i = 0; i < files.size() && !file.isEmpty(); i++) {
-            number = files.get(i).path().endsWith("/" + file) ? i : number;
+            number = PersonalDirectories.means(file, files.get(i).path(), barn) ? i : number;
         }
         return new RowOrigin(dag.nodes().indexOf(node), RowPosition.of(number, letter.line()));
     }

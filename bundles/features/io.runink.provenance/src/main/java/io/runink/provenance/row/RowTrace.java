@@ -59,7 +59,8 @@ record RowTrace(
                             request(runs.derive(archive, traced.dag(), folder.path()), queue));
             RowIndex index = new PastRuns(context).rowIndex(report.run());
             List<RowSearch.Found> found = List.copyOf(fates.keySet());
-            RunRows rows = RunRows.of(dag, source, found, report.run(), index, queue);
+            RunRows rows =
+                    RunRows.of(dag, source, found, report.run(), index, context.barn().id(), queue);
             Set<String> incomplete = incomplete(traced, index, report);
             for (RowSearch.Found row : found) {
                 SourceRowOutcome fate = fates.get(row);

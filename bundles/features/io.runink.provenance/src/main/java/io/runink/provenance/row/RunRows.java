@@ -35,6 +35,7 @@ record RunRows(Map<RowSearch.Found, RowOrigin> origins, Map<RowOrigin, RejectedR
             List<RowSearch.Found> found,
             String run,
             RowIndex index,
+            String barn,
             @Nullable Path queue)
             throws IOException {
         Map<RowSearch.Found, RowOrigin> origins = new HashMap<>();
@@ -55,7 +56,7 @@ record RunRows(Map<RowSearch.Found, RowOrigin> origins, Map<RowOrigin, RejectedR
                 queue == null || origins.isEmpty()
                         ? Map.of()
                         : RejectedRow.find(
-                                dag, run, queue, index, new HashSet<>(origins.values())));
+                                dag, run, queue, index, barn, new HashSet<>(origins.values())));
     }
 
     static boolean same(InputFile one, InputFile other) {

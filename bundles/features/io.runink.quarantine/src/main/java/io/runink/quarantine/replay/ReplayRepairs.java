@@ -13,6 +13,7 @@ import io.runink.quarantine.queue.RejectingRun;
 import io.runink.quarantine.queue.RereadRows;
 import io.runink.service.quarantine.DeadLetter;
 import io.runink.service.quarantine.QuarantineService.RepairRequest;
+import io.runink.support.run.PersonalDirectories;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -333,7 +334,11 @@ final class ReplayRepairs {
         named.addAll(without.lines().keySet());
         SourceFiles files =
                 SourceFiles.of(
-                        name, DatasetUri.parse(source.uri()).orElseThrow(), workspace, named);
+                        name,
+                        DatasetUri.parse(source.uri()).orElseThrow(),
+                        workspace,
+                        named,
+                        PersonalDirectories.of(before.dag(), run.context().barn().id()));
         files.unambiguous(named, run.inputs(name));
         SourceFiles read = route.anew() ? files : files.only(places.lines().keySet());
         if (!unchanged) {

@@ -6,6 +6,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.slice.Repairs;
 import io.runink.quarantine.queue.QuarantineError;
 import io.runink.support.Sha256;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +18,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The current files of a source, with the names that a dead-letter queue uses.
  *
  * @param files in the order in which they are read
  */
-record SourceFiles(String source, List<Repairs.File> files) {
+record SourceFiles(String source, List<Repairs.File> files, PersonalDirectories personal) {
 
     /**
      * Lists the files.
@@ -31,9 +34,15 @@ record SourceFiles(String source, List<Repairs.File> files) {
      * @param rejected the names of the files with rejected rows; a single file has an empty name
      */
     static SourceFiles of(
-            String source, DatasetUri uri, Path workspace, Collection<String> rejected) {
+            String source,
+            DatasetUri uri,
+            Path workspace,
+            Collection<String> rejected,
+            PersonalDirectories personal) {
         List<Path> paths = DatasetFiles.of(uri.resolve(workspace).path());
-        Map<Path, String> names = names(paths, rejected);
+        PersonalDirectories naming = personal.like(rejected);
+        UnaryOperator<Path> coded = it -> Path.of(naming.coded(it.toString()));
+        Map<Path, String> names = names(paths.stream().map(coded).toList(), rejected);
         for (String name : rejected) {
             if (!names.containsValue(name)) {
                 throw changed(
@@ -50,16 +59,20 @@ record SourceFiles(String source, List<Repairs.File> files) {
                 BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
                 files.add(
                         new Repairs.File(
-                                Objects.requireNonNull(names.get(path)),
+                                Objects.requireNonNull(names.get(coded.apply(path))),
                                 path.toString(),
                                 now.size(),
                                 now.lastModifiedTime().toInstant()));
             } catch (IOException e) {
                 throw changed(
-                        "file '" + path + "' of source '" + source + "' is missing or unreadable");
+                        "file '"
+                                + naming.hidden(path.toString())
+                                + "' of source '"
+                                + source
+                                + "' is missing or unreadable");
             }
         }
-        return new SourceFiles(source, files);
+        return new SourceFiles(source, files, naming);
     }
 
     /** Names files relative to their common directory. The queue's names survive added files. */
@@ -103,26 +116,32 @@ record SourceFiles(String source, List<Repairs.File> files) {
      * @param read the files in the run's report
      */
     void unambiguous(Collection<String> rejected, List<RunReport.InputFile> read) {
-        List<Path> known = read.stream().map(it -> Path.of(it.name())).toList();
-        List<Path> present = files.stream().map(it -> Path.of(it.path())).toList();
+        List<Path> known = read.stream().map(it -> reported(it.name())).toList();
+        List<Path> present = files.stream().map(it -> reported(it.path())).toList();
         for (Repairs.File file : only(rejected).files) {
             if (known.size() < RunReport.Input.FILES_MAX
-                    && !known.contains(Path.of(file.path()))
+                    && !known.contains(reported(file.path()))
                     && known.stream()
-                            .anyMatch(it -> it.endsWith(file.name()) && present.contains(it))) {
+                            .anyMatch(it ->
+                                    it.endsWith(reported(file.name())) && present.contains(it))) {
                 throw QuarantineError.SOURCE_CHANGED.exception(
                         ("the run did not read '%s', but source '%s' now finds it under the name"
                                         + " of a file with rejected rows")
-                                .formatted(file.path(), source),
+                                .formatted(reported(file.path()), source),
                         "move it out of the source during the replay");
             }
         }
     }
 
+    /** Returns a path as reports have it, where several files can have the same one. */
+    private Path reported(String path) {
+        return Path.of(personal.hidden(path));
+    }
+
     /** Returns the files with these names. */
     SourceFiles only(Collection<String> names) {
         return new SourceFiles(
-                source, files.stream().filter(it -> names.contains(it.name())).toList());
+                source, files.stream().filter(it -> names.contains(it.name())).toList(), personal);
     }
 
     /**
@@ -133,20 +152,26 @@ record SourceFiles(String source, List<Repairs.File> files) {
      *     modification time decides
      */
     void unchanged(Instant started, Collection<RunReport.InputFile> read) {
-        Map<String, RunReport.InputFile> known = new HashMap<>();
-        read.forEach(it -> known.put(it.name(), it));
+        Map<Path, List<RunReport.InputFile>> known =
+                read.stream().collect(Collectors.groupingBy(it -> reported(it.name())));
         for (Repairs.File file : files) {
-            RunReport.InputFile then = known.get(file.path());
+            Path path = reported(file.path());
+            List<RunReport.InputFile> then = known.getOrDefault(path, List.of());
+            // If a report's list is cut, a hidden name in it may be that of another file.
+            boolean unlisted =
+                    then.isEmpty()
+                            || (read.size() >= RunReport.Input.FILES_MAX
+                                    && !path.equals(Path.of(file.path())));
             boolean older = !file.modified().isAfter(started);
             boolean same =
-                    then == null
-                            ? older
-                            : then.bytes() == file.bytes()
-                                    && (older || then.sha256().equals(sha256(file)));
+                    (unlisted && older)
+                            || then.stream()
+                                    .filter(it -> it.bytes() == file.bytes())
+                                    .anyMatch(it -> older || it.sha256().equals(sha256(file)));
             if (!same) {
                 throw changed(
                         "'"
-                                + file.path()
+                                + path
                                 + "' of source '"
                                 + source
                                 + "' was modified after the run read it");

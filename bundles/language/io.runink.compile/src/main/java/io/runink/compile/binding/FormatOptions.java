@@ -79,6 +79,11 @@ public final class FormatOptions {
                             "",
                             "with look: the columns by which the header is found, as in a run"),
                     new FormatOption(
+                            DatasetFiles.COLUMNS_CHOSEN,
+                            FormatOption.Type.CHOICE,
+                            "true|false",
+                            "in a preview: whether the user has specified columns-below"),
+                    new FormatOption(
                             "hide",
                             FormatOption.Type.TEXTS,
                             "",
@@ -101,15 +106,19 @@ public final class FormatOptions {
                     "with mode append: columns whose values become subdirectory names, such as"
                             + " day=2026-01-31");
 
+    /** An option that the platform implements for every source of local or remote files. */
+    private static final FormatOption COLUMNS_BELOW =
+            new FormatOption(
+                    DatasetFiles.COLUMNS_BELOW,
+                    FormatOption.Type.TEXT,
+                    "",
+                    "name=value directories supply columns below this directory, by default the"
+                            + " workspace or the store's root; with none, they supply no columns");
+
     /** Options that the platform implements for every source of local files. */
     private static final List<FormatOption> LOCAL_FILES =
             List.of(
-                    new FormatOption(
-                            DatasetFiles.COLUMNS_BELOW,
-                            FormatOption.Type.TEXT,
-                            "",
-                            "name=value directories supply columns below this directory, by default"
-                                    + " the workspace; with none, they supply no columns"),
+                    COLUMNS_BELOW,
                     new FormatOption(
                             ConnectorDescriptor.SINCE,
                             FormatOption.Type.CHOICE,
@@ -227,6 +236,8 @@ public final class FormatOptions {
         if (source && connector.address().equals(ConnectorDescriptor.FILE)) {
             declared.addAll(LOCAL_FILES);
             checkTake(tag, problems);
+        } else if (source && connector.storage("source")) {
+            declared.add(COLUMNS_BELOW);
         }
         List<FormatOption> all = new ArrayList<>(declared);
         if (source) {

@@ -181,6 +181,8 @@ public final class AdHocPipeline {
         arguments.remove("changes");
         if (input.address() instanceof ResolvedDataset.InFile local
                 && local.uri().toString().contains("=")) {
+            boolean chosen = arguments.containsKey(DatasetFiles.COLUMNS_BELOW);
+            arguments.put(DatasetFiles.COLUMNS_CHOSEN, List.of(Boolean.toString(chosen)));
             arguments.put(DatasetFiles.COLUMNS_BELOW, List.of(columnsBelow(arguments)));
         }
         return "  "
