@@ -183,7 +183,9 @@ final class SameFilesIT {
                             store.equals("local")
                                     ? List.of("RNK-STORAGE-009 ")
                                     : List.of(
-                                            "RNK-STORAGE-011 layout0", "RNK-STORAGE-010 layout3"));
+                                            "RNK-STORAGE-011 layout0",
+                                            "RNK-STORAGE-010 layout3",
+                                            "RNK-STORAGE-009 "));
         }
     }
 
