@@ -118,7 +118,13 @@ final class StorageConnectorTest {
     void theColumnOfAFolderGoesBeforeTheFilesOwn() {
         SourceColumns contract = SourceColumns.of(contract());
         PartitionColumns columns =
-                new PartitionColumns(contract, contract(), "Day=2026-01-31/other=1/a", (_, one, other) -> one.equals(other), true, false);
+                new PartitionColumns(
+                        contract,
+                        contract(),
+                        "Day=2026-01-31/other=1/a",
+                        (_, one, other) -> one.equals(other),
+                        true,
+                        false);
         assertThat(columns.header(List.of("day", "x", "id"))).containsExactly(-1, -1, 0);
         assertThat(columns.find("day")).isEqualTo(SourceColumns.NONE);
         assertThat(columns.positions(1)).containsExactly("id");

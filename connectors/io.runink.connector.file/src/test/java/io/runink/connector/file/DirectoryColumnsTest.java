@@ -101,7 +101,7 @@ final class DirectoryColumnsTest {
                     day=%C3%A9  ; id 1        ; 1|é       ;
                     day=%FF     ; id 1        ; 1|%FF     ;
                     day=a%20%C3 ; id 1        ; 1|a%20%C3 ;
-                    day=1.5     ; id 1        ; 1|1,5     ; 1|1,5 015
+                    day=1.5     ; id 1        ; 1|1,5     ; 1|1,5 RNK-STORAGE-015
                     """)
     void noValueOfADirectoryOrAFileIsLostSilently(
             String directory, String lines, String local, String remote) throws IOException {
@@ -109,7 +109,7 @@ final class DirectoryColumnsTest {
         assertThat(outcome(new Store(true, 1, new ArrayList<>(), name, Map.of()), "id day", lines))
                 .isEqualTo(local);
         assertThat(outcome(new Store(false, 1, new ArrayList<>(), name, Map.of()), "id day", lines))
-                .isEqualTo(remote == null ? local : remote);
+                .isEqualTo(remote == null ? local : remote.replace("RNK-STORAGE-", ""));
     }
 
     @ParameterizedTest
