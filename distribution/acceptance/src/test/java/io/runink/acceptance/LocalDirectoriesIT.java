@@ -139,8 +139,8 @@ final class LocalDirectoriesIT {
         String contract = Files.readString(runi.folder().resolve("Row.java"));
         runi.write("Row.java", contract.replace("String dept", "@Pii String dept"));
         scenario(
-                TEAMS.replace("**/*.csv", "dept=*/").replace(")", ", since=\"modified\")"),
-                "@sink(\"csv://out/\", mode=\"append\", reveal=\"dept\")",
+                TEAMS.replace("**/*.csv", "dept=*/*").replace(")", ", since=\"modified\")"),
+                "@sink(\"csv://out/\", mode=\"append\")",
                 "@dlq(\"json://rejected/\", mode=\"append\")");
         herd.complete("a.dsl");
         runi.write("teams/dept=c/0.csv", "id,size\np3,3\np4,many\n");
@@ -178,7 +178,7 @@ final class LocalDirectoriesIT {
 
         Files.delete(runi.folder().resolve("teams/dept=a/0.csv"));
         JsonNode plan = herd.run("compliance", "erase", "p1", "--request", "--json").json();
-        assertThat(plan.path("targets").toString()).contains("out.parquet");
+        assertThat(plan.path("places").toString()).contains("out.parquet");
         runi.run("compliance", "approve", plan.path("request").asText()).exits(0);
 
         scenario("@source(\"parquet://id=all/**\", contract=\"Row\", columns-below=\"none\")", OUT);
