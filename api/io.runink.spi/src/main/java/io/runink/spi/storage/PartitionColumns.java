@@ -235,7 +235,7 @@ final class PartitionColumns implements SourceColumns {
         }
     }
 
-    /** Returns the partition that supplies a file's column; null if there is none. */
+    /** Returns the partition that supplies a file's column, or null. */
     private @Nullable Partition partition(String name) {
         String folded = ColumnNames.fold(name);
         for (Partition it : partitions) {
