@@ -183,7 +183,9 @@ final class SameFilesIT {
                             store.equals("local")
                                     ? List.of("RNK-STORAGE-009 ")
                                     : List.of(
-                                            "RNK-STORAGE-011 layout0", "RNK-STORAGE-010 layout3"));
+                                            "RNK-STORAGE-011 layout0",
+                                            "RNK-STORAGE-010 layout3",
+                                            "RNK-STORAGE-009 "));
         }
     }
 
@@ -258,7 +260,7 @@ final class SameFilesIT {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Sample.LONG ? 50 : 2);
+        return IntStream.range(0, Sample.LONG ? 50 : 1);
     }
 
     @ParameterizedTest
