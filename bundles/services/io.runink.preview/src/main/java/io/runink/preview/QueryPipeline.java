@@ -34,6 +34,8 @@ record QueryPipeline(
     /** Rows from which the types of columns are inferred. */
     private static final long INFERENCE_ROWS = 100_000;
 
+    private static final String OVERRIDDEN = "RNK-STORAGE-009";
+
     private static final String RESULT_CONTRACT =
             "@Contract(id = \"answer\", version = \"1.0.0\") record Answer(String row) {}\n";
 
@@ -86,6 +88,13 @@ record QueryPipeline(
         String tag = "  " + ScenarioTags.dataset("step", "sql", step) + "\n";
         contracts.append(RESULT_CONTRACT);
         AdHocPipeline.Result result = pipeline.run(inputs, tag, contracts.toString());
+        // The query reads rows beyond the sample, whose values a directory can override too.
+        if (warnings.stream().noneMatch(it -> it.code().equals(OVERRIDDEN))) {
+            result.report().warnings().stream()
+                    .filter(it -> it.code().equals(OVERRIDDEN))
+                    .map(AdHocPipeline::forCommandLine)
+                    .forEach(warnings::add);
+        }
         return answer(query.sql(), result.rows(), result.report().rows().quarantined())
                 .with(warnings);
     }

@@ -8,6 +8,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnMarks;
 import io.runink.api.plugin.ConnectorDescriptor;
+import io.runink.api.plugin.FileFormats;
 import io.runink.api.slice.Endpoint;
 import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.Repairs;
@@ -298,6 +299,9 @@ record SourceBuilder(
         SlicePart part = context.part();
         if (part != null) {
             part.names(names);
+        } else if (repairs.isEmpty() && severalFiles(node)) {
+            names.ofSeveralFiles(
+                    node.options().getOrDefault(OverwrittenColumns.OPTIONAL, List.of()));
         }
         RowInspector inspector = inspector(node);
         return new Rows(
@@ -316,6 +320,14 @@ record SourceBuilder(
                                                 PreviewRows.wanted(node.options()),
                                                 context.allocator())
                                         .inspectedBy(inspector)));
+    }
+
+    /** The number of remote files is not known yet. */
+    private boolean severalFiles(Node.Source node) {
+        Endpoint endpoint = context.grants().source(node.name());
+        return RemoteUri.parse(endpoint.uri()).isPresent()
+                ? FileFormats.of(endpoint.uri(), node.options()).isPresent()
+                : endpoint.role() == Endpoint.Role.INPUTS;
     }
 
     private @Nullable RowInspector inspector(Node.Source node) throws IOException {

@@ -20,7 +20,7 @@ public record OverwrittenColumns(String sink, List<String> columns) {
     /** The value for a source whose rows overwrite nothing. */
     public static final OverwrittenColumns NONE = new OverwrittenColumns("", List.of());
 
-    static final String OPTIONAL = "optional-columns";
+    public static final String OPTIONAL = "optional-columns";
 
     private static final Set<String> OVERWRITING = Set.of("upsert", "replace", "merge", "history");
 

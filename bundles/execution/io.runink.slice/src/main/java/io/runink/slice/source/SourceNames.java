@@ -1,8 +1,10 @@
 package io.runink.slice.source;
 
 import static io.runink.slice.source.SourceWarnings.shown;
+import static java.util.function.Predicate.not;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
 import io.runink.api.discover.Discovery;
 import io.runink.api.error.Problem;
@@ -11,12 +13,16 @@ import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.support.run.StoredSentences;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches a source's column names against its contract, for every format. An incompatible header
@@ -39,9 +45,16 @@ public final class SourceNames implements SourceColumns {
     private final Map<String, Integer> found = new HashMap<>();
     private final SequencedSet<String> unknown = new LinkedHashSet<>();
     private final boolean[] seen;
+
+    /** The differences of headers that are reported at the end; null if they are not deferred. */
+    private @Nullable Set<Difference> deferred;
+
+    private List<String> optional = List.of();
     private boolean declared;
     private boolean shared;
     private boolean elsewhere;
+
+    private record Difference(List<String> missing, List<String> others) {}
 
     /**
      * Creates the matcher for a source.
@@ -77,6 +90,16 @@ public final class SourceNames implements SourceColumns {
                         .toList();
     }
 
+    /**
+     * Reports missing columns only in {@link #end}, because another file may have them.
+     *
+     * @param columns those that some files may lack without a warning
+     */
+    public void ofSeveralFiles(List<String> columns) {
+        deferred = new LinkedHashSet<>();
+        optional = columns;
+    }
+
     @Override
     public int known(List<String> all) {
         return names.match(all).known();
@@ -109,7 +132,13 @@ public final class SourceNames implements SourceColumns {
         }
         check(match.known(), match.missing(), all);
         checkOverwritten(match.missing());
-        differ(match.missing(), match.unknown().stream().filter(it -> !it.isBlank()).toList());
+        List<String> others = match.unknown().stream().filter(it -> !it.isBlank()).toList();
+        if (deferred == null) {
+            differ(match.missing(), others);
+        } else {
+            deferred.add(new Difference(match.missing(), others));
+            Arrays.stream(match.columns()).filter(it -> it != NONE).forEach(it -> seen[it] = true);
+        }
         warnings.padding(all);
         declared = true;
         unknown.addAll(match.unknown());
@@ -267,6 +296,9 @@ public final class SourceNames implements SourceColumns {
 
     /** Checks the names found in the rows, at the end of the source. */
     public void end() {
+        if (deferred != null) {
+            report(deferred);
+        }
         if (declared || found.isEmpty()) {
             return;
         }
@@ -283,6 +315,34 @@ public final class SourceNames implements SourceColumns {
             checkOverwritten(missing);
         }
         differ(missing, List.copyOf(unknown));
+    }
+
+    private void report(Set<Difference> differences) {
+        Set<String> present = new HashSet<>();
+        List<String> partial = new ArrayList<>();
+        for (int i = 0; i < seen.length; i++) {
+            Field field = contract.fields().get(i);
+            String name = ColumnNames.sourceName(field);
+            if (seen[i]) {
+                present.add(name);
+                if (!optional.contains(name)
+                        && !optional.contains(field.name())
+                        && differences.stream().anyMatch(it -> it.missing().contains(name))) {
+                    partial.add(name);
+                }
+            }
+        }
+        for (Difference it : differences) {
+            differ(it.missing().stream().filter(not(present::contains)).toList(), it.others());
+        }
+        if (!partial.isEmpty()) {
+            warnings.warn(
+                    SourceError.COLUMNS_DIFFER,
+                    "has " + shown(partial) + " only in some files; the rows of others have null",
+                    "if that is expected, list these columns in "
+                            + OverwrittenColumns.OPTIONAL
+                            + "=[…] at the source");
+        }
     }
 
     private void check(int known, List<String> missing, List<String> all) {

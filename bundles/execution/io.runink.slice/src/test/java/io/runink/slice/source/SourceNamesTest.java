@@ -165,6 +165,29 @@ final class SourceNamesTest {
     }
 
     @Test
+    void aColumnThatAnotherFileHasIsNotReportedAsAbsent() {
+        List<String> few = List.of("order_id");
+        List<String> all = List.of("order_id", "total");
+        readFiles(List.of(), List.of(few, all, few));
+        readFiles(List.of(), List.of(few, few));
+        readFiles(List.of("total"), List.of(all, few));
+
+        assertThat(warnings)
+                .extracting(Problem::message)
+                .containsExactly(
+                        "source 'orders' has 'Amount (EUR)' only in some files; the rows of others"
+                                + " have null",
+                        "source 'orders' lacks 'Amount (EUR)', which will be null");
+    }
+
+    private void readFiles(List<String> optional, List<List<String>> headers) {
+        SourceNames names = names(false);
+        names.ofSeveralFiles(optional);
+        headers.forEach(names::header);
+        names.end();
+    }
+
+    @Test
     void aNameIsFoundWhereOnlyOneFits() {
         assertThat(names(false).header(List.of("amount (eur)", "x", "Order ID")))
                 .containsExactly(1, -1, 0);

@@ -90,11 +90,6 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
         return found;
     }
 
-    /** Returns the position of a row whose file's name hides no value. */
-    RowOrigin origin(Dag dag, RowIndex index) {
-        return origin(dag, index, "");
-    }
-
     /** Returns the position of the row in its source, given the ID of the Barn. */
     RowOrigin origin(Dag dag, RowIndex index, String barn) {
         Node node = dag.node(letter.source());

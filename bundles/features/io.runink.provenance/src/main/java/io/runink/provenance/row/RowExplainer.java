@@ -189,7 +189,10 @@ public record RowExplainer(ServiceContext context, Supplier<BucketQueues> bucket
             return index == null
                     ? SourceRows.of(source, letter.file(), letter.line(), false)
                     : SourceRows.of(
-                            context.workspace(), source, index, rejected.origin(dag, index));
+                            context.workspace(),
+                            source,
+                            index,
+                            rejected.origin(dag, index, context.barn().id()));
         }
         throw new IllegalStateException("'" + letter.source() + "' is not a source");
     }

@@ -9,6 +9,7 @@ import io.runink.api.origin.RowPosition;
 import io.runink.service.Workspace;
 import io.runink.service.provenance.RowProvenance.RowRoute;
 import io.runink.service.provenance.RowProvenance.SourceRow;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +53,16 @@ final class SourceRows {
 
     /** Returns a recorded origin, without its file and line if the route does not keep them. */
     static SourceRow after(Dag dag, RowRoute route, SourceRow recorded) {
-        return RowPath.losesOrigin(dag, route)
-                ? new SourceRow(recorded.source(), recorded.uri(), null, null, false)
-                : recorded;
+        if (RowPath.losesOrigin(dag, route)) {
+            return new SourceRow(recorded.source(), recorded.uri(), null, null, false);
+        }
+        String file = recorded.file();
+        return new SourceRow(
+                recorded.source(),
+                recorded.uri(),
+                file == null ? null : PersonalDirectories.of(dag, "").hidden(file),
+                recorded.line(),
+                recorded.changed());
     }
 
     private static boolean changed(InputFile then) {
