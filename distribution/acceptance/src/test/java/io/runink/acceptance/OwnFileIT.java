@@ -103,7 +103,7 @@ final class OwnFileIT {
         write("late.csv", "id\n" + "1\n".repeat(100_000) + "x\n");
 
         Runi.Result query =
-                SharedServer.in(folder).run("query", "SELECT count(*) AS n FROM late", "late.csv");
+                SharedServer.in(folder).run("query", "SELECT count(id) AS n FROM late", "late.csv");
 
         assertThat(query.exits(0).out().replaceAll("\\D", "")).contains("100000");
         assertThat(query.err()).contains("RNK-CLI-026", "1 row");

@@ -127,8 +127,8 @@ final class GeneratedPipeline {
                     List.of(
                             check("type", RuleClass.RECORD),
                             check("required", RuleClass.RECORD, "io.runink.api.Required"),
-                            check("enum", RuleClass.RECORD, "io.runink.api.OneOf"),
-                            check("length", RuleClass.RECORD, "io.runink.api.Length"),
+                            typed("enum", "OneOf", "string", "int8", "int16", "int32", "int64"),
+                            typed("length", "Length", "string"),
                             check(
                                     "unique",
                                     RuleClass.KEYED_SET,
@@ -136,6 +136,11 @@ final class GeneratedPipeline {
                                     "io.runink.api.PrimaryKey"));
             return List.of(
                     new Plugin("checks", "0.1.0", "00", Path.of("a.jar"), List.of(), checks));
+        }
+
+        private static CheckDescriptor typed(String kind, String annotation, String... types) {
+            List<String> annotations = List.of("io.runink.api." + annotation);
+            return new CheckDescriptor(kind, RuleClass.RECORD, annotations, List.of(types), "checks");
         }
 
         private static CheckDescriptor check(String kind, RuleClass type, String... annotations) {

@@ -83,6 +83,11 @@ sealed interface Inspection {
                     detected, detected.profile().rows() < wanted, detected.findings().declared());
         }
 
+        /** Returns whether the dataset has neither a schema nor rows. */
+        boolean unknown() {
+            return detected.profile().columns().isEmpty();
+        }
+
         /** Returns a copy with the types of a file's own catalog. */
         Sampled declaring(List<DeclaredColumn> declared) {
             return declared.isEmpty() ? this : new Sampled(detected, whole, declared);

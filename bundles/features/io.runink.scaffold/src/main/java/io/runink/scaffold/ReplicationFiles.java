@@ -6,6 +6,7 @@ import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFormats.Notation;
 import io.runink.api.contract.ContractReader;
+import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
 import io.runink.api.herd.Herd;
 import io.runink.service.preview.PipelineGenerator.GeneratedReplication;
@@ -53,7 +54,9 @@ final class ReplicationFiles {
     private final List<String> created = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
-    private final List<String> keyless = new ArrayList<>();
+
+    /** The selected tables that cannot be copied, with the reasons. */
+    private final Map<String, String> omitted = new LinkedHashMap<>();
 
     /**
      * Inspects the source.
@@ -73,7 +76,7 @@ final class ReplicationFiles {
                 new ReplicationTagOptions(
                         context.workspace(), context.plugins(), request, source, target);
         tagOptions.requireValid();
-        this.found = new SourceTables(context, source, request, doubts).find(tagOptions::isCopy);
+        this.found = new SourceTables(context, source, request, doubts, omitted).find(tagOptions::isCopy);
         this.uris = new TargetUris(source, target, root, found);
         this.name = request.name().isEmpty() ? derivedName(source) : request.name();
     }
@@ -93,10 +96,12 @@ final class ReplicationFiles {
     GeneratedReplication write() {
         Map<String, Table> tables = new LinkedHashMap<>();
         for (SourceTables.Table table : found.tables()) {
-            if (request.changes()
-                    && table.inspection().columns().stream()
-                            .allMatch(it -> it.keyPosition() == 0)) {
-                keyless.add(table.dataset().name());
+            List<DeclaredColumn> key =
+                    table.inspection().columns().stream().filter(it -> it.keyPosition() > 0).toList();
+            if (request.changes() && key.isEmpty()) {
+                omitted.put(table.dataset().name(), "no key");
+            } else if (request.changes() && key.stream().anyMatch(it -> it.type().nested())) {
+                omitted.put(table.dataset().name(), "an array in its key");
             } else {
                 Discovery.Proposal proposal = propose(table, tables.keySet());
                 tables.put(proposal.record().toLowerCase(Locale.ROOT), new Table(table, proposal));
@@ -135,7 +140,7 @@ final class ReplicationFiles {
     private GeneratedReplication write(List<Table> tables) {
         TableSelection.requireKeyed(tables);
         List<String> skipped = new ArrayList<>(found.skipped());
-        keyless.forEach(it -> skipped.add(it + " (no key)"));
+        omitted.forEach((table, reason) -> skipped.add(table + " (" + reason + ")"));
         Notation wanted =
                 Objects.requireNonNullElseGet(
                         request.notation(),
@@ -165,7 +170,7 @@ final class ReplicationFiles {
             String its = table.source().dataset().name();
             Map<String, List<String>> options = new TreeMap<>(table.proposal().options());
             if (replicated.isEmpty() && !found.single()) {
-                options.putAll(tagOptions.selection(keyless));
+                options.putAll(tagOptions.selection(List.copyOf(omitted.keySet())));
             }
             List<String> notes = new ArrayList<>(table.proposal().doubts());
             notes.replaceAll(AnnotationTerms.of(List.of(file))::translate);
@@ -178,6 +183,7 @@ final class ReplicationFiles {
             }
             notes.forEach(it -> doubts.add(its + ": " + it));
         }
+        uris.renaming().ifPresent(doubts::add);
         write(file, text);
         PseudonymSecret.provide(context, services.secretStore(), request.source().herd(), contracts)
                 .ifPresent(doubts::add);

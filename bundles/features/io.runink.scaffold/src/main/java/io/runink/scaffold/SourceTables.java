@@ -44,14 +44,21 @@ final class SourceTables {
     private final Endpoint source;
     private final Replication request;
     private final List<String> doubts;
+    private final Map<String, String> omitted;
 
     /**
      * Prepares the search.
      *
      * @param doubts receives a sentence for everything that could not be inspected
+     * @param omitted receives the selected tables that have nothing to copy, with the reasons
      */
     SourceTables(
-            ServiceContext context, Endpoint source, Replication request, List<String> doubts) {
+            ServiceContext context,
+            Endpoint source,
+            Replication request,
+            List<String> doubts,
+            Map<String, String> omitted) {
+        this.omitted = omitted;
         this.context = context;
         this.pipeline = new AdHocPipeline(context, request.source().herd());
         this.source = source;
@@ -103,9 +110,11 @@ final class SourceTables {
     }
 
     private Inspection.Sampled sampled(ResolvedDataset address, Map<String, List<String>> options) {
-        Inspection.Sampled sampled =
-                Inspection.Sampled.of(pipeline, address, options, request.rows());
-        if (sampled.detected().profile().columns().isEmpty()) {
+        return known(address, Inspection.Sampled.of(pipeline, address, options, request.rows()));
+    }
+
+    private static Inspection.Sampled known(ResolvedDataset address, Inspection.Sampled sampled) {
+        if (sampled.unknown()) {
             throw usage(
                     "'" + address + "' has neither a schema nor rows, so its columns are unknown",
                     "repeat the command when it has rows");
@@ -138,7 +147,7 @@ final class SourceTables {
     private Found inFile() {
         List<String> named = source.options().getOrDefault(ExternalCatalog.TABLE, List.of());
         if (!named.isEmpty()) {
-            return single(named.getFirst(), tableOfFile(named.getFirst()));
+            return single(named.getFirst(), known(source.address(), tableOfFile(named.getFirst())));
         }
         ExternalCatalog catalog =
                 ExternalCatalog.rows(pipeline, source.address(), source.options())
@@ -151,18 +160,17 @@ final class SourceTables {
         List<ExternalDataset> all = catalog.datasets().stream().distinct().toList();
         TableSelection selection = TableSelection.of(all, request.tables(), request.excluded());
         String uri = source.address().inScenario(context.workspace().root());
-        return new Found(
+        List<Table> tables =
                 selection.tables().stream()
                         .map(it -> new Table(it, uri, tableOfFile(it.name())))
-                        .toList(),
-                all.size() == 1,
-                selection.skipped());
+                        .toList();
+        return found(tables, all.size() == 1, selection);
     }
 
-    private Inspection tableOfFile(String table) {
+    private Inspection.Sampled tableOfFile(String table) {
         Map<String, List<String>> options = new TreeMap<>(source.options());
         options.put(ExternalCatalog.TABLE, List.of(table));
-        return sampled(source.address(), options)
+        return Inspection.Sampled.of(pipeline, source.address(), options, request.rows())
                 .declaring(
                         ExternalCatalog.rows(pipeline, source.address(), options)
                                 .map(it -> ExternalCatalog.of(it).columns())
@@ -185,7 +193,12 @@ final class SourceTables {
         for (String name : names) {
             if (described.getOrDefault(name, List.of()).isEmpty()) {
                 // The connector describes one table at a time.
-                described.put(name, ExternalCatalog.columns(pipeline, located(name), options));
+                ExternalCatalog own =
+                        ExternalCatalog.of(pipeline.catalogue(located(name), options));
+                described.put(name, own.columns());
+                if (own.columns().isEmpty() && !own.isOnly(located(name))) {
+                    omitted.put(name, "no columns");
+                }
             }
         }
         Map<ResolvedDataset, List<ColumnProfile>> samples =
@@ -196,18 +209,39 @@ final class SourceTables {
                                 .toList());
         List<Table> tables = new ArrayList<>();
         for (ExternalDataset dataset : selection.tables()) {
+            if (omitted.containsKey(dataset.name())) {
+                continue;
+            }
             ResolvedDataset address = located(dataset.name());
             List<DeclaredColumn> columns = described.getOrDefault(dataset.name(), List.of());
             Inspection inspection =
                     columns.isEmpty()
-                            ? sampled(address, options)
+                            ? Inspection.Sampled.of(pipeline, address, options, request.rows())
                             : new Inspection.Declared(
                                     TableSelection.keyed(dataset, columns),
                                     options,
                                     samples.getOrDefault(address, List.of()));
             tables.add(new Table(dataset, uri(dataset.name()), inspection));
         }
-        return new Found(tables, false, selection.skipped());
+        return found(tables, false, selection);
+    }
+
+    /** One dataset whose columns are unknown does not prevent the copies of the others. */
+    private Found found(List<Table> selected, boolean single, TableSelection selection) {
+        List<Table> tables = new ArrayList<>();
+        for (Table table : selected) {
+            if (table.inspection() instanceof Inspection.Sampled it && it.unknown()) {
+                omitted.put(table.dataset().name(), "neither a schema nor rows");
+            } else {
+                tables.add(table);
+            }
+        }
+        if (tables.isEmpty()) {
+            throw usage(
+                    "the columns of all selected datasets are unknown: " + omitted.keySet(),
+                    "repeat the command when they have columns or rows");
+        }
+        return new Found(tables, single, selection.skipped());
     }
 
     private ResolvedDataset located(String name) {

@@ -12,11 +12,18 @@ import io.runink.servicekit.dataset.DatabaseUri;
 import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.dataset.TableSelection;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Gives each dataset of a replication its own URI in the target. */
 final class TargetUris {
@@ -35,16 +42,21 @@ final class TargetUris {
     private final Path workspace;
     private final boolean single;
     private final boolean severalSchemas;
-    private final Set<String> taken = new HashSet<>();
+    private final List<String> datasets;
+
+    /** The name of each dataset's copy, unless the target's URI has it. */
+    private final Map<String, String> copies = new HashMap<>();
+
+    /** The copies that were requested and do not have the name of their dataset. */
+    private final List<String> renamed = new ArrayList<>();
 
     TargetUris(Endpoint source, Endpoint target, Path workspace, SourceTables.Found found) {
         this.source = source;
         this.target = target;
         this.workspace = workspace;
         this.single = found.single();
-        this.severalSchemas =
-                found.tables().stream().map(it -> schema(it.dataset().name())).distinct().count()
-                        > 1;
+        this.datasets = found.tables().stream().map(it -> it.dataset().name()).toList();
+        this.severalSchemas = datasets.stream().map(this::schema).distinct().count() > 1;
     }
 
     /** Returns the scheme of the connector that formats a target's rows, or an empty string. */
@@ -77,15 +89,61 @@ final class TargetUris {
      * @param appended whether each run adds rows, so that a file must become a directory
      */
     String of(String name, boolean appended) {
-        String own = severalSchemas ? shortName(name) : table(name);
         DatabaseUri database = target.database();
         if (database != null) {
-            return inDatabase(database, name, source.database() == null ? tableName(own) : own);
+            return inDatabase(database, name);
         }
-        String last = target.traits().is(DatasetKind.TOPIC) ? snakeCase(own) : tableName(own);
-        String uri = target.files() ? file(last, appended) : other(last);
+        String uri = target.files() ? file(name, appended) : other(name);
         requireOther(uri);
         return uri;
+    }
+
+    /** Returns a sentence about the copies whose names differ from those of their datasets. */
+    Optional<String> renaming() {
+        return renamed.isEmpty() || single
+                ? Optional.empty()
+                : Optional.of("These copies get another name: " + String.join("; ", renamed) + ".");
+    }
+
+    /** Returns the name of a dataset in a target that has no schemas. */
+    private String flatName(String name) {
+        String own = severalSchemas ? shortName(name) : table(name);
+        if (target.database() != null) {
+            return source.database() == null ? tableName(own) : own;
+        }
+        return target.traits().is(DatasetKind.TOPIC) ? snakeCase(own) : tableName(own);
+    }
+
+    /**
+     * Returns the name of a dataset's copy. No copy takes a name that another dataset has itself,
+     * and no numbered name is one that another dataset would get.
+     *
+     * @param wanted returns the name that a dataset gets if there is no conflict
+     */
+    private String copy(String name, UnaryOperator<String> wanted) {
+        if (copies.isEmpty()) {
+            Set<String> taken = new HashSet<>();
+            List<String> numbered = new ArrayList<>();
+            Comparator<String> changed =
+                    Comparator.comparing((String it) -> !keeps(it, wanted.apply(it)))
+                            .thenComparing(it -> !it.equals(it.toLowerCase(Locale.ROOT)));
+            for (String it : datasets.stream().sorted(changed).toList()) {
+                copies.put(it, wanted.apply(it));
+                if (!taken.add(wanted.apply(it).toLowerCase(Locale.ROOT))) {
+                    numbered.add(it);
+                }
+            }
+            numbered.forEach(it -> copies.put(it, free(wanted.apply(it), "_", taken::add)));
+        }
+        String copy = Objects.requireNonNull(copies.get(name));
+        if (!keeps(name, copy)) {
+            renamed.add("'" + name + "' becomes '" + copy + "'");
+        }
+        return copy;
+    }
+
+    private boolean keeps(String name, String copy) {
+        return table(name).replaceAll("^\"|\"$", "").equals(copy.substring(copy.lastIndexOf('.') + 1));
     }
 
     private static String snakeCase(String name) {
@@ -102,7 +160,7 @@ final class TargetUris {
     }
 
     /** Keeps the source's schemas, unless the target has none or its URI names one. */
-    private String inDatabase(DatabaseUri database, String name, String qualified) {
+    private String inDatabase(DatabaseUri database, String name) {
         String given = database.schema();
         // Only a catalog can nest its namespaces.
         boolean dotted = !TableSelection.schema(given).isEmpty();
@@ -112,7 +170,7 @@ final class TargetUris {
                                 || (dotted && (single || !database.database().isEmpty()))
                                 || (single
                                         && !database.database().isEmpty()
-                                        && given.equalsIgnoreCase(plain(qualified))));
+                                        && given.equalsIgnoreCase(plain(flatName(name)))));
         if (oneTable && !single) {
             throw database.notADatabase(target.location().uri());
         }
@@ -120,12 +178,17 @@ final class TargetUris {
             requireOtherTable(name, given);
             return target.location().uri();
         }
-        String schema = given.isEmpty() && database.hasSchemas() ? keptSchema(name) : given;
-        boolean flat = schema.isEmpty() || !given.isEmpty() || source.database() == null;
-        String table = shortened(plain(flat ? qualified : table(name)));
-        String path = free((schema.isEmpty() ? "" : schema + ".") + table, "_", taken::add);
+        String path = copy(name, it -> path(database, it));
         requireOtherTable(name, path);
         return database.base() + "/" + path;
+    }
+
+    private String path(DatabaseUri database, String name) {
+        String given = database.schema();
+        String schema = given.isEmpty() && database.hasSchemas() ? keptSchema(name) : given;
+        boolean flat = schema.isEmpty() || !given.isEmpty() || source.database() == null;
+        return (schema.isEmpty() ? "" : schema + ".")
+                + shortened(plain(flat ? flatName(name) : table(name)));
     }
 
     /** Only a sink that evolves tables is known to create schemas. */
@@ -166,14 +229,10 @@ final class TargetUris {
                         && (path.contains("/") || !target.connector().remote());
         if (!named) {
             return uri.replaceFirst("(?<!:/)/+$", "").replaceFirst("(?<!://)$", "/")
-                    + free(name, "_", taken::add)
+                    + copy(name, this::flatName)
                     + (appended ? "/" : "." + format(target));
         }
-        if (!FileFormats.unpacked(uri).equals(uri)) {
-            throw usage(
-                    "a sink does not compress its files",
-                    "specify '" + FileFormats.unpacked(uri) + "'");
-        }
+        requireCompressible(uri, appended);
         if (!single) {
             throw usage(
                     "'" + uri + "' is one file, but the source has tables",
@@ -181,6 +240,25 @@ final class TargetUris {
                             .formatted(target.address().scheme()));
         }
         return appended ? uri.replaceFirst("\\.\\w+$", "") + "/" : uri;
+    }
+
+    /** Only the sink of one remote file compresses it, and only with gzip. */
+    private void requireCompressible(String uri, boolean appended) {
+        String plain = FileFormats.unpacked(uri);
+        boolean remote = target.connector().remote();
+        if (plain.equals(uri) || (remote && !appended && uri.equals(plain + ".gz"))) {
+            return;
+        }
+        if (remote && !appended) {
+            throw usage(
+                    "a sink compresses a file only if its name ends in '.gz'",
+                    "specify '" + plain + ".gz'");
+        }
+        throw usage(
+                remote
+                        ? "each run adds a file to a directory, and a sink does not compress those"
+                        : "a sink does not compress local files",
+                "specify '" + plain + "'");
     }
 
     /** A URI that ends in a slash, or has no path, is a place for datasets. */
@@ -191,7 +269,7 @@ final class TargetUris {
             return uri;
         }
         boolean paths = place || !target.traits().is(DatasetKind.TOPIC);
-        return uri.replaceFirst("/+$", "") + (paths ? "/" : ".") + free(name, "_", taken::add);
+        return uri.replaceFirst("/+$", "") + (paths ? "/" : ".") + copy(name, this::flatName);
     }
 
     /** A later run would read its own output. */

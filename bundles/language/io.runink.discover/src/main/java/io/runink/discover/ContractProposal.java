@@ -153,6 +153,7 @@ final class ContractProposal {
     private static String guess(String option, List<String> values, String reason) {
         String value =
                 values.stream()
+                        .map(it -> it.replace("\\", "\\\\").replace("\"", "\\\""))
                         .map(it -> it.matches("0|[1-9][0-9]*") ? it : "\"" + it + "\"")
                         .collect(Collectors.joining(", "));
         return "Check "

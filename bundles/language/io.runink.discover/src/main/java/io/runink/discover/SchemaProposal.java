@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,11 +30,15 @@ final class SchemaProposal {
             Pattern.compile(
                     "(?i)(uuid|jsonb?|numeric|decimal|interval|date|time|inet)\\b.*|.*\\[]");
 
-    /** Matches native types that are strings only because of their values. */
-    private static final Pattern UNUSUAL =
-            Pattern.compile(
-                    "date|time(\\(.*)? without time zone|timestamp.*zone"
-                            + "|numeric\\(([12]?\\d|3[0-8]),\\d+\\)");
+    /** Matches the native types of dates that are strings only because of their values. */
+    private static final Pattern DATED = Pattern.compile("date|timestamp.*zone");
+
+    private static final Pattern TIME = Pattern.compile("time(\\(.*)? without time zone");
+
+    /** The groups are the precision and the scale. */
+    private static final Pattern DIGITS = Pattern.compile("\\((\\d{1,4})(?:, ?(-?\\d{1,4}))?\\)");
+
+    private static final int PRECISION_MAX = 38;
 
     private static final int COMMENT_WIDTH = 88;
 
@@ -53,11 +58,13 @@ final class SchemaProposal {
                         names,
                         schema.replica() ? JavaNames.Spelling.ALL : JavaNames.Spelling.VALID);
         this.people = PersonalColumnNames.of(schema.name(), withoutFlags());
-        this.key =
+        List<DeclaredColumn> declared =
                 schema.columns().stream()
                         .filter(it -> it.keyPosition() > 0)
                         .sorted(Comparator.comparingInt(DeclaredColumn::keyPosition))
                         .toList();
+        // The other columns of such a key would not be unique.
+        this.key = declared.stream().anyMatch(SchemaProposal::array) ? List.of() : declared;
     }
 
     Proposal propose() {
@@ -85,17 +92,18 @@ final class SchemaProposal {
                 && options.putIfAbsent("zone", List.of("UTC")) == null) {
             doubts.add(SourceFormats.LOCAL_DOUBT);
         }
-        addTypeDoubts(doubts);
-        doubts.addAll(nameDoubts());
+        doubts.addAll(columnDoubts());
         List<String> personal =
                 schema.columns().stream().filter(this::personal).map(DeclaredColumn::name).toList();
         return new Proposal(record, java, options, personal, doubts);
     }
 
-    private List<String> nameDoubts() {
+    private List<String> columnDoubts() {
         Doubts doubts = new Doubts();
         for (DeclaredColumn column : schema.columns()) {
             String name = column.name();
+            doubts.add(name, typeDoubt(column));
+            doubts.add(name, ruleDoubt(column));
             doubts.add(name, JavaNames.numbering(name, component(column)));
             if (!protection.secret().isEmpty()
                     && !personal(column)
@@ -106,38 +114,74 @@ final class SchemaProposal {
         return doubts.sentences();
     }
 
-    /** Adds a sentence for each column whose type a contract cannot express. */
-    private void addTypeDoubts(List<String> doubts) {
-        schema.columns().stream()
-                .filter(it -> it.type().kind() == Kind.STRING)
-                .filter(it -> UNUSUAL.matcher(it.nativeType()).matches())
-                .forEach(it ->
-                        doubts.add(
-                                "Column '"
-                                        + it.name()
-                                        + "' has values such as infinity or NaN,"
-                                        + " and remains a string."));
-        schema.columns().stream()
-                .filter(it -> it.type().kind() == Kind.STRING)
-                .filter(it -> NUMERIC.matcher(it.nativeType()).matches())
-                .filter(it -> !UNUSUAL.matcher(it.nativeType()).matches())
-                .forEach(it ->
-                        doubts.add(
-                                "Column '"
-                                        + it.name()
-                                        + "' is "
-                                        + it.nativeType()
-                                        + " without a precision and remains a string: if you know"
-                                        + " the precision, declare @Decimal(precision = …, scale"
-                                        + " = …) BigDecimal."));
-        schema.columns().stream()
-                .filter(it -> it.nativeType().matches("jsonb?\\[]"))
-                .forEach(it ->
-                        doubts.add(
-                                "Column '"
-                                        + it.name()
-                                        + "' becomes a JSON array, in which a JSON null and an SQL"
-                                        + " NULL are the same."));
+    /** Returns what to say about a type that a contract cannot express; else nothing. */
+    private static String typeDoubt(DeclaredColumn column) {
+        String declared = column.nativeType();
+        if (declared.matches("jsonb?\\[]")) {
+            return "becomes a JSON array, in which a JSON null and an SQL NULL are the same";
+        }
+        if (column.type().kind() != Kind.STRING || declared.endsWith("[]")) {
+            return "";
+        }
+        if (DATED.matcher(declared).matches()) {
+            return "has an infinity or a year outside 1 to 9999, and remains a string";
+        }
+        if (TIME.matcher(declared).matches()) {
+            return "has the time 24:00, and remains a string";
+        }
+        return NUMERIC.matcher(declared).matches() ? numberDoubt(declared) : "";
+    }
+
+    private static String numberDoubt(String declared) {
+        String remedy = "declare @Decimal(precision = …, scale = …) BigDecimal";
+        Matcher digits = DIGITS.matcher(declared);
+        if (!digits.find()) {
+            return "is %s without a precision and remains a string: if you know the precision, %s"
+                    .formatted(declared, remedy);
+        }
+        int precision = Integer.parseInt(digits.group(1));
+        int scale = digits.group(2) == null ? 0 : Integer.parseInt(digits.group(2));
+        if (precision <= PRECISION_MAX && scale >= 0 && scale <= precision) {
+            return "has values such as NaN, and remains a string";
+        }
+        String limit =
+                precision > PRECISION_MAX
+                        ? "at most " + PRECISION_MAX + " digits"
+                        : "a scale from 0 to its precision";
+        return "is %s and remains a string, because a decimal has %s: if its values fit one, %s"
+                .formatted(declared, limit, remedy);
+    }
+
+    /** Returns what to say about the declared rules that a contract does not allow; else nothing. */
+    private static String ruleDoubt(DeclaredColumn column) {
+        List<String> omitted = new ArrayList<>();
+        if (array(column) && column.keyPosition() > 0) {
+            omitted.add("the primary key");
+        } else if (array(column) && column.unique()) {
+            omitted.add("its uniqueness");
+        }
+        if (!column.values().isEmpty() && !enumerable(column)) {
+            omitted.add("its list of values");
+        }
+        return omitted.isEmpty()
+                ? ""
+                : "is of type %s, so the contract omits %s"
+                        .formatted(column.type(), String.join(" and ", omitted));
+    }
+
+    /** Returns whether a column becomes a list. Other nested columns are read as JSON text. */
+    private static boolean array(DeclaredColumn column) {
+        return column.type().element() != null && column.nativeType().endsWith("[]");
+    }
+
+    /** Returns the type of the values that a rule tests: in an array, that of its elements. */
+    private static Kind tested(DeclaredColumn column) {
+        DataType element = column.type().element();
+        return (element != null && array(column) ? element : column.type()).kind();
+    }
+
+    private static boolean enumerable(DeclaredColumn column) {
+        return tested(column) == Kind.STRING || tested(column).integer();
     }
 
     /** A flag such as {@code email_verified} says nothing about what the rows describe. */
@@ -175,9 +219,10 @@ final class SchemaProposal {
             marks.add(component.annotation());
         }
         DataType element = column.type().element();
-        boolean array = element != null && column.nativeType().endsWith("[]");
         String type =
-                element != null && array ? "List<" + type(element) + ">" : type(column.type());
+                element != null && array(column)
+                        ? RecordTypes.container(true, type(element))
+                        : type(column.type());
         String secret = personal(column) ? protection.secret() : "";
         ProposedMask mask = ProposedMask.of(type, key.contains(column), secret);
         if ((column.required() || key.contains(column)) && blank(column)) {
@@ -187,16 +232,16 @@ final class SchemaProposal {
         }
         if (key.equals(List.of(column))) {
             marks.add("@PrimaryKey");
-        } else if (column.unique() && mask != ProposedMask.YEAR) {
+        } else if (column.unique() && !array(column) && mask != ProposedMask.YEAR) {
             marks.add("@Unique");
         }
         if (personal(column)) {
             marks.add(mask.marks(secret));
         }
         // The target's column is created from these rules, which a pseudonym would violate.
-        if (mask == ProposedMask.NONE && !column.values().isEmpty()) {
+        if (mask == ProposedMask.NONE && !column.values().isEmpty() && enumerable(column)) {
             marks.add("@OneOf(" + list(column.values()) + ")");
-        } else if (mask == ProposedMask.NONE && column.length() > 0) {
+        } else if (mask == ProposedMask.NONE && column.length() > 0 && tested(column) == Kind.STRING) {
             marks.add("@Length(max = " + column.length() + ")");
         }
         marks.add(type);

@@ -216,6 +216,27 @@ final class SchemaProposalTest {
         assertThat(proposal.doubts()).singleElement().asString().contains("'weight'", "@Decimal");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "numeric(50,10) | is numeric(50,10) and remains a string, because a decimal has at most 38",
+                "DECIMAL(65,30) | at most 38 digits",
+                "numeric(5,-2) | a scale from 0 to its precision",
+                "numeric(2,5) | a scale from 0 to its precision",
+                "numeric(38,2) | has values such as NaN",
+                "NUMBER | without a precision",
+                "time(3) without time zone | has the time 24:00",
+                "date | a year outside 1 to 9999",
+                "timestamp with time zone | a year outside 1 to 9999"
+            })
+    void theReasonWhyAColumnRemainsAStringIsStated(String declared, String reason) {
+        assertThat(propose(new DeclaredColumn("a", TEXT, declared, false)).doubts())
+                .singleElement()
+                .asString()
+                .contains(reason);
+    }
+
     @Test
     void commentsStayComments() {
         String comment = "first line\nsecond() \\u000a third " + "word ".repeat(30);

@@ -56,10 +56,9 @@ public final class DefaultDatasetPreview implements DatasetPreview {
     @Override
     public DatasetRows head(Caller caller, Sample sample) {
         ServiceContext context = context(caller, sample.dataset().herd());
-        Map<String, List<String>> options =
-                ExternalCatalog.withFormat(context, sample.dataset()).options();
-        ResolvedDataset address =
-                ResolvedDataset.inspected(sample.dataset().uri(), options, context);
+        DatasetLocation dataset = ExternalCatalog.withFormat(context, sample.dataset());
+        Map<String, List<String>> options = dataset.options();
+        ResolvedDataset address = ResolvedDataset.inspected(dataset.uri(), options, context);
         SensitiveColumns.Found sensitive =
                 new SensitiveColumns(context, environmentReader).of(address);
         AdHocPipeline pipeline = new AdHocPipeline(context, sample.dataset().herd());
@@ -100,7 +99,7 @@ public final class DefaultDatasetPreview implements DatasetPreview {
     @Override
     public ExternalListing discover(Caller caller, DatasetLocation location) {
         ServiceContext context = context(caller, location.herd());
-        return new DatasetListing(context, discovery, contracts, environmentReader).of(location);
+        return new DatasetListing(context, discovery, contracts, environmentReader).of(ExternalCatalog.withScheme(context, location));
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.runink.preview;
 
+import io.runink.api.contract.DataType;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery;
+import io.runink.api.discover.Findings;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.EnvironmentReader;
+import io.runink.api.run.RunReport.RuleFigures;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.DatasetLocation;
 import io.runink.service.preview.DatasetPreview.SqlQuery;
@@ -13,16 +16,25 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.dataset.AdHocPipeline;
 import io.runink.servicekit.dataset.ExternalCatalog;
 import io.runink.servicekit.dataset.FormatDetector;
+import io.runink.servicekit.dataset.ProgramOutput;
 import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.dataset.ScenarioTags;
+import io.runink.spi.connector.ColumnNames;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a SELECT statement over datasets in a slice. Sensitive columns are not read. */
 record QueryPipeline(
@@ -34,22 +46,92 @@ record QueryPipeline(
     /** Rows from which the types of columns are inferred. */
     private static final long INFERENCE_ROWS = 100_000;
 
+    /** Matches what makes a SELECT use a column without naming it, or can hide that. */
+    private static final Pattern UNNAMED =
+            Pattern.compile(
+                    "\\*\\s*(,|from\\b|exclude\\b|replace\\b|rename\\b|i?like\\b|similar\\b|glob\\b|not\\b|$)|\\.\\s*\\*"
+                            + "|#|--|/\\*|\\b(columns|natural|pivot|unpivot|summarize|table)\\b");
+
     private static final String RESULT_CONTRACT =
             "@Contract(id = \"answer\", version = \"1.0.0\") record Answer(String row) {}\n";
 
+    /**
+     * A dataset of the query.
+     *
+     * @param proposal proposes its contract, in which the columns that pass a test are strings
+     */
+    private record Table(
+            String name,
+            ResolvedDataset address,
+            Function<Predicate<String>, Discovery.Proposal> proposal) {}
+
     DatasetRows run() {
         AdHocPipeline pipeline = new AdHocPipeline(context, query.herd());
-        List<ResolvedDataset> addresses =
+        List<Problem> warnings = new ArrayList<>();
+        List<Table> tables = tables(pipeline, warnings);
+        List<String> names = tables.stream().map(Table::name).toList();
+        boolean repeatable = tables.stream().noneMatch(it -> it.address() instanceof ProgramOutput);
+        Set<String> texts = new HashSet<>();
+        AdHocPipeline.Result result;
+        // A value in a column that the statement does not use must not remove its row.
+        do {
+            result = run(pipeline, tables, texts);
+        } while (repeatable && texts.addAll(unused(query.sql(), names, result.report().rules())));
+        return answer(query.sql(), result.rows(), result.report().rows().quarantined())
+                .with(warnings);
+    }
+
+    /**
+     * Returns the columns that have rejected rows, and whose types cannot affect a statement. They
+     * have the form of {@link #key}.
+     */
+    static List<String> unused(String sql, List<String> tables, List<RuleFigures> violated) {
+        String statement = sql.toLowerCase(Locale.ROOT).strip();
+        // A list of aliases renames columns by position.
+        String aliases =
+                "\\b(%s)\"?\\s+(as\\s+)?(?!(where|on|using)\\b)\\w+\\s*\\("
+                        .formatted(String.join("|", tables));
+        List<String> all = List.of(statement.split("\\W+", -1));
+        // A FROM without a SELECT returns all columns.
+        if (Collections.frequency(all, "from") > Collections.frequency(all, "select")
+                || UNNAMED.matcher(statement).find()
+                || Pattern.compile(aliases).matcher(statement).find()) {
+            return List.of();
+        }
+        // Names that differ only in case and separators are numbered.
+        Set<String> words =
+                all.stream()
+                        .flatMap(it ->
+                                Stream.of(it, it.replaceFirst("\\d$", ""), it.replaceFirst("\\d\\d$", "")))
+                        .map(ColumnNames::fold)
+                        .collect(Collectors.toSet());
+        return violated.stream()
+                .filter(it -> it.rows() > 0)
+                .flatMap(rule ->
+                        Stream.of(ColumnNames.fold(rule.rule().replaceFirst("\\W.*", "")))
+                                .filter(it -> !words.contains(it))
+                                .map(it -> key(rule.node(), it)))
+                .toList();
+    }
+
+    private static String key(String table, String column) {
+        return table + "." + ColumnNames.fold(column);
+    }
+
+    private List<Table> tables(AdHocPipeline pipeline, List<Problem> warnings) {
+        List<String> uris =
                 query.uris().stream()
+                        .map(it -> new DatasetLocation(query.herd(), it, query.options()))
+                        .map(it -> ExternalCatalog.withScheme(context, it).uri())
+                        .toList();
+        List<ResolvedDataset> addresses =
+                uris.stream()
                         .map(it -> ResolvedDataset.inspected(it, query.options(), context))
                         .toList();
         boolean systems =
                 addresses.stream().anyMatch(it -> !(it instanceof ResolvedDataset.InFile));
-        List<AdHocPipeline.Input> inputs = new ArrayList<>();
-        StringBuilder contracts = new StringBuilder();
-        List<String> tables = new ArrayList<>();
-        List<Problem> warnings = new ArrayList<>();
-        for (String uri : query.uris()) {
+        List<Table> tables = new ArrayList<>();
+        for (String uri : uris) {
             // If the query includes external systems or programs, the options apply only to them.
             boolean remote = !(addresses.get(tables.size()) instanceof ResolvedDataset.InFile);
             Map<String, List<String>> given =
@@ -61,15 +143,30 @@ record QueryPipeline(
                                             systems == remote ? query.options() : Map.of()))
                             .options();
             ResolvedDataset address = ResolvedDataset.inspected(uri, given, context);
-            String table = table(address.name(), tables);
-            Discovery.Proposal proposal = proposal(pipeline, address, given, table, warnings);
-            tables.add(table);
+            String name = table(address.name(), tables.stream().map(Table::name).toList());
+            tables.add(new Table(name, address, proposal(pipeline, address, given, name, warnings)));
+        }
+        return tables;
+    }
+
+    /**
+     * Runs the statement once.
+     *
+     * @param texts the columns to read as strings, in the form of {@link #key}
+     */
+    private AdHocPipeline.Result run(AdHocPipeline pipeline, List<Table> all, Set<String> texts) {
+        List<AdHocPipeline.Input> inputs = new ArrayList<>();
+        StringBuilder contracts = new StringBuilder();
+        List<String> tables = all.stream().map(Table::name).toList();
+        for (Table table : all) {
+            Discovery.Proposal proposal =
+                    table.proposal().apply(it -> texts.contains(key(table.name(), it)));
             String java = proposal.java();
             contracts.append(contracts.isEmpty() ? java : java.substring(java.indexOf("\n\n") + 2));
             Map<String, List<String>> arguments = new TreeMap<>(proposal.options());
             arguments.put("contract", List.of(proposal.record()));
-            arguments.put("name", List.of(table));
-            inputs.add(new AdHocPipeline.Input(address, arguments));
+            arguments.put("name", List.of(table.name()));
+            inputs.add(new AdHocPipeline.Input(table.address(), arguments));
         }
         String rows =
                 // As JSON, a number might lose digits.
@@ -85,9 +182,7 @@ record QueryPipeline(
         step.put("contract", List.of("Answer"));
         String tag = "  " + ScenarioTags.dataset("step", "sql", step) + "\n";
         contracts.append(RESULT_CONTRACT);
-        AdHocPipeline.Result result = pipeline.run(inputs, tag, contracts.toString());
-        return answer(query.sql(), result.rows(), result.report().rows().quarantined())
-                .with(warnings);
+        return pipeline.run(inputs, tag, contracts.toString());
     }
 
     /** Parses the result rows. A column is listed even if it is null in every row. */
@@ -106,7 +201,7 @@ record QueryPipeline(
         return text.endsWith(";") ? text.substring(0, text.length() - 1) : text;
     }
 
-    private Discovery.Proposal proposal(
+    private Function<Predicate<String>, Discovery.Proposal> proposal(
             AdHocPipeline pipeline,
             ResolvedDataset address,
             Map<String, List<String>> given,
@@ -122,7 +217,8 @@ record QueryPipeline(
                             .filter(it -> !sensitive.matches(it.name()))
                             .map(DeclaredColumn::withoutRules)
                             .toList();
-            return discovery.get().propose(new Discovery.Schema(table, given, columns));
+            return text ->
+                    discovery.get().propose(new Discovery.Schema(table, given, retyped(columns, text)));
         }
         FormatDetector.Detected detected =
                 new FormatDetector(pipeline, address, INFERENCE_ROWS, sensitive.hidden())
@@ -132,7 +228,27 @@ record QueryPipeline(
                 .filter(it -> !it.code().equals("RNK-SOURCE-009"))
                 .map(AdHocPipeline::forCommandLine)
                 .forEach(warnings::add);
-        return discovery.get().propose(detected.describe(table, readable(table, detected)));
+        List<ColumnProfile> columns = readable(table, detected);
+        return text -> {
+            Findings found = detected.findings();
+            List<DeclaredColumn> types = new ArrayList<>(found.declared());
+            types.removeIf(it -> text.test(it.name()));
+            columns.stream().map(ColumnProfile::name).filter(text).forEach(it -> types.add(string(it)));
+            Findings findings = new Findings(types, found.choices(), found.retry(), found.hidden());
+            return discovery
+                    .get()
+                    .propose(
+                            new Discovery.Dataset(
+                                    table, detected.options(), 0, false, columns, findings, detected.unsupported()));
+        };
+    }
+
+    private static List<DeclaredColumn> retyped(List<DeclaredColumn> all, Predicate<String> text) {
+        return all.stream().map(it -> text.test(it.name()) ? string(it.name()) : it).toList();
+    }
+
+    private static DeclaredColumn string(String name) {
+        return new DeclaredColumn(name, DataType.of(DataType.Kind.STRING), false);
     }
 
     /** Returns the columns whose values the preview did not hide. */

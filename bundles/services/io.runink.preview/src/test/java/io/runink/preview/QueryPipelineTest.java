@@ -8,6 +8,7 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.Findings;
+import io.runink.api.run.RunReport.RuleFigures;
 import io.runink.service.preview.DatasetProfile;
 import io.runink.service.preview.DatasetRows;
 import io.runink.servicekit.dataset.FormatDetector;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class QueryPipelineTest {
 
@@ -56,6 +59,30 @@ final class QueryPipelineTest {
                         new DatasetProfile(columns, 1, 0, "people", List.of()),
                         new Findings(List.of(), List.of(), List.of(), hidden),
                         List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "select sum(m) from types | true",
+                "SELECT count(*), sum(m * 2) FROM types WHERE (m > 0) | true",
+                "select sum(m) from types where Due_At is null | false",
+                "select max(\"due_at2\") from types | false",
+                "select * from types order by 2 | false",
+                "select m, t.* from types t order by all | false",
+                "from types order by 2 | false",
+                "select count(*) from (from types order by 2 limit 1) | false",
+                "select max(columns('d.*')) from types | false",
+                "select max(#2) from types | false",
+                "select max(b) from types as x(a, b) | false",
+                "select count(*) from types natural join other | false"
+            })
+    void aColumnIsReadAsTextOnlyIfTheStatementCannotUseIt(String sql, boolean unused) {
+        RuleFigures violated = new RuleFigures("types", "due_at.type", "quarantine", 1);
+
+        assertThat(QueryPipeline.unused(sql, List.of("types"), List.of(violated)))
+                .isEqualTo(unused ? List.of("types.dueat") : List.of());
     }
 
     @Test

@@ -30,11 +30,16 @@ final class DuckdbCatalog {
 
     private static final String COLUMNS =
             """
-            SELECT column_name AS name, data_type AS "native-type" FROM information_schema.columns
+            SELECT column_name AS name, data_type AS "native-type",
+                (SELECT max(list_position(constraint_column_names, c.column_name))
+                FROM duckdb_constraints() k WHERE constraint_type = 'PRIMARY KEY'
+                    AND (database_name, schema_name, k.table_name)
+                        = (table_catalog, table_schema, c.table_name)) AS "%s"
+            FROM information_schema.columns c
             WHERE table_catalog = current_database() AND lower(%s) = lower('%%s')
             ORDER BY ordinal_position
             """
-                    .formatted(NAME);
+                    .formatted(Catalogue.KEY_POSITION, NAME);
 
     private DuckdbCatalog() {}
 

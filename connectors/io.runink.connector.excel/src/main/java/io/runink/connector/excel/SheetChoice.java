@@ -51,7 +51,7 @@ final class SheetChoice {
                         .filter(it -> it.filled() && !it.sheet().equals(read))
                         .map(it -> it.sheet().name())
                         .toList();
-        columns.unread(SourceColumns.Part.SHEETS, others, "select a sheet with sheet=\"…\"");
+        columns.unread(SourceColumns.Part.SHEETS, others, "to read another, specify sheet=\"…\"");
         if (detects && !(others.isEmpty() && read.equals(chosen))) {
             columns.propose(
                     "sheet", read.name(), "it is the first sheet with a table of significant size");

@@ -130,11 +130,15 @@ final class Table {
         if (!above.isEmpty()) {
             String start = CellRange.reference(range.firstColumn(), header.number());
             int top = above.getFirst().number();
+            boolean proposed = names.preview() && context.option("range").isEmpty();
             names.unread(
                     SourceColumns.Part.ROWS,
                     List.of(top + (above.size() == 1 ? "" : "-" + above.getLast().number())),
-                    "specify the first cell of the header, such as range=\"" + start + "\"");
-            if (names.preview() && context.option("range").isEmpty()) {
+                    proposed
+                            ? "if the table starts earlier, specify its first cell, as in range=\"%s\""
+                                    .formatted(CellRange.reference(range.firstColumn(), top))
+                            : "specify the first cell of the header, such as range=\"" + start + "\"");
+            if (proposed) {
                 names.propose("range", start, "the rows above it are narrower than the table");
             }
         }

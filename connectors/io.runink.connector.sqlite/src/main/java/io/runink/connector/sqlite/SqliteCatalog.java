@@ -30,9 +30,8 @@ final class SqliteCatalog {
                     && List.of("table", "view").contains(type)
                     && !name.startsWith("sqlite_")) {
                 if (name.equalsIgnoreCase(wanted) && kind(type, root, sql).equals("table")) {
-                    return TableDefinition.parse(sql).columns().stream()
-                            .map(SqliteCatalog::describe)
-                            .toList();
+                    TableDefinition table = TableDefinition.parse(sql);
+                    return table.columns().stream().map(it -> describe(it, table)).toList();
                 }
                 tables.add(Map.of(Catalogue.NAME, name, Catalogue.KIND, kind(type, root, sql)));
             }
@@ -41,7 +40,7 @@ final class SqliteCatalog {
     }
 
     /** The rules are SQLite's for the affinity of a column, which values need not follow. */
-    private static Map<String, String> describe(TableDefinition.Column column) {
+    private static Map<String, String> describe(TableDefinition.Column column, TableDefinition table) {
         String declared = column.type().toUpperCase(Locale.ROOT);
         String real = declared.matches(".*(REAL|FLOA|DOUB).*") ? "float64" : "string";
         return Map.of(
@@ -50,7 +49,10 @@ final class SqliteCatalog {
                 Catalogue.TYPE,
                 declared.contains("INT") ? "int64" : real,
                 Catalogue.NATIVE_TYPE,
-                declared);
+                declared,
+                Catalogue.KEY_POSITION,
+                Integer.toString(
+                        table.primaryKey().indexOf(column.name().toLowerCase(Locale.ROOT)) + 1));
     }
 
     /** Only an ordinary table can be read. */

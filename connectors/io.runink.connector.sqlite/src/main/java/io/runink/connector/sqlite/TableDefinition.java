@@ -3,6 +3,7 @@ package io.runink.connector.sqlite;
 import io.runink.connector.sqlite.SqlTokens.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param columns the stored columns, in order
  * @param computed the names of the virtual generated columns, which the file does not store
  * @param byId whether rows are stored by row ID
+ * @param primaryKey the names of its columns, in lowercase
  */
-record TableDefinition(List<Column> columns, List<String> computed, boolean byId) {
+record TableDefinition(List<Column> columns, List<String> computed, boolean byId, List<String> primaryKey) {
 
     /** The keywords that start a table constraint rather than a column. */
     private static final Set<String> CONSTRAINTS =
@@ -63,7 +65,25 @@ record TableDefinition(List<Column> columns, List<String> computed, boolean byId
                         .filter(it -> !it.isEmpty() && !constraint(it) && !stored(it))
                         .map(it -> it.getFirst().text())
                         .toList();
-        return new TableDefinition(columns, computed, byId);
+        return new TableDefinition(columns, computed, byId, primaryKey(parts));
+    }
+
+    private static List<String> primaryKey(List<List<Token>> parts) {
+        List<String> names = new ArrayList<>();
+        for (List<Token> part : parts) {
+            int primary = index(part, "PRIMARY");
+            if (primary >= 0 && !constraint(part)) {
+                names.add(part.getFirst().text());
+            } else if (primary >= 0) {
+                // A collation or a direction can follow each name.
+                for (int i = primary + 3; i < part.size() && !part.get(i).is(")"); i++) {
+                    if (i == primary + 3 || part.get(i - 1).is(",")) {
+                        names.add(part.get(i).text());
+                    }
+                }
+            }
+        }
+        return names.stream().map(it -> it.toLowerCase(Locale.ROOT)).toList();
     }
 
     private static boolean constraint(List<Token> part) {

@@ -36,6 +36,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files that SQLite itself has written. */
 final class SqliteConnectorTest {
@@ -93,6 +95,20 @@ final class SqliteConnectorTest {
                         Files.readAllBytes(file))
                 .without(Promise.EMPTY, "a file without bytes has no table")
                 .verify();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a INTEGER, B TEXT CONSTRAINT k PRIMARY KEY DESC | [b]",
+                "a, \"b c\", PRIMARY KEY (\"B c\" COLLATE NOCASE DESC, a) | [b c, a]",
+                "a, b, CONSTRAINT k PRIMARY KEY (b) ON CONFLICT REPLACE, UNIQUE (a, b) | [b]",
+                "a UNIQUE, \"primary\" CHECK (a <> 0) | []"
+            })
+    void thePrimaryKeyIsFound(String columns, String key) {
+        assertThat(TableDefinition.parse("CREATE TABLE t (" + columns + ")").primaryKey())
+                .hasToString(key);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.runink.servicekit.dataset;
 
 import io.runink.api.contract.DataType;
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.error.RuninkException;
@@ -13,12 +15,14 @@ import io.runink.service.preview.DatasetPreview.ExternalDataset;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.Catalogue;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The metadata of a URI in an external system: the datasets below it, or its columns. Both may be
@@ -59,10 +63,11 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
     }
 
     /**
-     * Adds the format of remote files, if their URI names none and all of them have the same. For a
-     * program, it converts the durations among the options.
+     * Adds the format of files, if their path or URI names none and all of them have the same. For
+     * a program, it converts the durations among the options.
      */
-    public static DatasetLocation withFormat(ServiceContext context, DatasetLocation location) {
+    public static DatasetLocation withFormat(ServiceContext context, DatasetLocation given) {
+        DatasetLocation location = withScheme(context, given);
         AdHocPipeline pipeline = new AdHocPipeline(context, location.herd());
         ResolvedDataset address =
                 ResolvedDataset.inspected(location.uri(), location.options(), context);
@@ -72,14 +77,66 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
         if (address.files() || !stored(pipeline, address)) {
             return location;
         }
-        List<String> formats =
-                of(pipeline.catalogue(address, location.options())).datasets().stream()
-                        .map(it -> FileFormats.of(it.name()).orElse(""))
-                        .distinct()
-                        .toList();
-        return formats.size() == 1 && !formats.getFirst().isEmpty()
-                ? location.with(FileFormats.OPTION, formats.getFirst())
-                : location;
+        Function<String, List<String>> files =
+                uri ->
+                        of(pipeline.catalogue(
+                                        ResolvedDataset.of(uri, location.options(), context),
+                                        location.options()))
+                                .datasets().stream()
+                                .map(ExternalDataset::name)
+                                .toList();
+        return format(location.uri(), files)
+                .map(it -> location.with(FileFormats.OPTION, it))
+                .orElse(location);
+    }
+
+    /** Adds the scheme to a local directory or pattern whose files all have the same format. */
+    public static DatasetLocation withScheme(ServiceContext context, DatasetLocation location) {
+        String path = location.uri();
+        if (DatasetUri.parse(path).isPresent() || FileFormats.of(path).isPresent()) {
+            return location;
+        }
+        context.workspace().requireLocal("a file");
+        Function<String, List<String>> files =
+                it ->
+                        DatasetFiles.of(context.workspace().directory().resolve(it).normalize())
+                                .stream()
+                                .map(Path::toString)
+                                .toList();
+        return format(path, files)
+                .map(it -> new DatasetLocation(location.herd(), it + "://" + path, location.options()))
+                .orElse(location);
+    }
+
+    /**
+     * Returns the only format of a dataset's files. Fails if it is a directory that has files only
+     * in its subdirectories, which a source would not read.
+     *
+     * @param files lists the files of a path or URI
+     */
+    static Optional<String> format(String uri, Function<String, List<String>> files) {
+        List<String> own = files.apply(uri);
+        if (!own.isEmpty() || uri.matches(".*[*?].*")) {
+            return onlyFormat(own);
+        }
+        String pattern = uri.replaceFirst("/+$", "") + "/**/*";
+        Optional<String> known =
+                files.apply(pattern).stream().filter(it -> FileFormats.of(it).isPresent()).findFirst();
+        if (known.isPresent()) {
+            String name = known.get();
+            throw ServiceError.WRONG_USAGE.exception(
+                    "'" + uri + "' has files only in its subdirectories",
+                    "specify '%s%s'"
+                            .formatted(
+                                    pattern,
+                                    name.substring(FileFormats.unpacked(name).lastIndexOf('.'))));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> onlyFormat(List<String> files) {
+        List<Optional<String>> formats = files.stream().map(FileFormats::of).distinct().toList();
+        return formats.size() == 1 ? formats.getFirst() : Optional.empty();
     }
 
     /** Returns whether a dataset consists of remote files, even if their format is unknown. */
@@ -117,9 +174,20 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
             return List.of();
         }
         if (found.columns().isEmpty() && !found.isOnly(address)) {
+            // The resolved URI lacks the login of a connection.
+            String written = address.inScenario(pipeline.context.workspace().root());
+            String place =
+                    DatabaseUri.find(
+                                    pipeline.context,
+                                    new DatasetLocation("", written, options),
+                                    "source")
+                            .filter(_ -> found.datasets().isEmpty())
+                            .map(DatabaseUri::base)
+                            .orElse(written);
             throw ServiceError.WRONG_USAGE.exception(
-                    "'" + address + "' does not match a table or view",
-                    "list the tables and views with 'runi discover " + address + "'");
+                    "'" + written + "' does not match a table or view that has columns",
+                    "list the tables and views with 'runi discover %s'%s"
+                            .formatted(place, options.isEmpty() ? "" : " and the same login"));
         }
         return found.columns();
     }

@@ -1,6 +1,5 @@
 package io.runink.servicekit.dataset;
 
-import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.Discovery;
 import io.runink.api.discover.Findings;
 import io.runink.api.discover.Findings.Choice;
@@ -69,11 +68,6 @@ public final class FormatDetector {
                     profile.columns(),
                     findings,
                     unsupported);
-        }
-
-        /** Describes some of the columns for a contract that has only types. */
-        public Discovery.Dataset describe(String name, List<ColumnProfile> columns) {
-            return new Discovery.Dataset(name, options, 0, false, columns, findings, unsupported);
         }
     }
 
