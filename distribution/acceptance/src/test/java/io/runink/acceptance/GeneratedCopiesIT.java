@@ -422,7 +422,8 @@ final class GeneratedCopiesIT {
                 "several.duckdb",
                 """
                 CREATE TABLE a AS SELECT 1.5::decimal(9,3) AS price, uuid() AS ref;
-                CREATE TABLE b AS SELECT 1.5::double AS ratio;
+                CREATE TABLE b (ratio double, n int, m int, PRIMARY KEY (m, n));
+                INSERT INTO b VALUES (1.5, 1, 2);
                 CREATE TABLE c AS SELECT 'NaN'::double AS ratio
                 """);
         assertThat(on("several.duckdb", "discover").exits(0).out())
@@ -437,6 +438,7 @@ final class GeneratedCopiesIT {
                                                 + " FROM several.a, several.b, several.c"))
                 .containsExactly("1.500|double precision|NaN");
         assertThat(generated.path("doubts").toString()).contains("'ref' from UUID to string");
+        assertThat(generated.at("/tables/1").toString()).contains("\"merge\"", "[\"m\",\"n\"]");
     }
 
     @Test

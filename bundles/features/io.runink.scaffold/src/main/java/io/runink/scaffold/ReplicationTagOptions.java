@@ -13,10 +13,13 @@ import io.runink.service.Workspace;
 import io.runink.service.preview.PipelineGenerator.Replication;
 import io.runink.servicekit.dataset.DatabaseUri;
 import io.runink.servicekit.dataset.FileOptions;
+import io.runink.servicekit.dataset.ResolvedDataset;
 import io.runink.servicekit.dataset.TableSelection;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -246,6 +249,15 @@ record ReplicationTagOptions(
         return wanted.stream().filter(modes()::contains).findFirst().orElse("");
     }
 
+    /** Returns whether a source's own key would make the sink merge, if the contract has none. */
+    boolean mergesByDeclaredKey() {
+        // The files of a pattern or directory can repeat a key.
+        return source.address() instanceof ResolvedDataset.InFile file
+                && Files.isRegularFile(file.uri().path())
+                && target.supports("key")
+                && Set.of("upsert", "merge", "history").contains(mode(true, false));
+    }
+
     /** Returns whether no run can see that a row was deleted. A change log names such rows. */
     boolean missesDeletions(boolean partial) {
         return partial && !request.changes();
@@ -268,6 +280,11 @@ record ReplicationTagOptions(
         creation().ifPresent(it -> options.putIfAbsent("schema", List.of(it)));
         if (target.connector().storage("sink") && FileFormats.of(uri).isEmpty()) {
             options.putIfAbsent(FileFormats.OPTION, List.of(format().scheme()));
+        }
+        String file = FileFormats.unpacked(target.location().uri()).toLowerCase(Locale.ROOT);
+        if (file.endsWith(".tsv")
+                && format().sinkOptions().stream().anyMatch(it -> it.name().equals("separator"))) {
+            options.putIfAbsent("separator", List.of("tab"));
         }
         if (!mode.equals("merge") && !mode.equals("history")) {
             options.keySet().removeAll(Set.of("deleted", "most-deleted"));

@@ -1,5 +1,6 @@
 package io.runink.scaffold;
 
+import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
@@ -14,6 +15,7 @@ import io.runink.servicekit.dataset.ScenarioTags;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SourceColumns;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,7 @@ final class ReplicationTags {
         String name = table.dataset().name();
         String words = DatabaseUri.words(uris.shortName(name));
         String node = node(words.substring(0, Math.min(words.length(), NODE_MAX)));
-        List<String> key = key(contract);
+        List<String> key = key(table, contract);
         Map<String, List<String>> read =
                 options.sourceOptions(table, proposed, !key.isEmpty(), group);
         boolean partial =
@@ -98,14 +100,7 @@ final class ReplicationTags {
         List<String> changes = retainTypes(table, contract, stored, written);
         tag(ScenarioTags.dataset("sink", uri, written));
 
-        renamed.forEach((column, it) ->
-                doubts.accept(
-                        "Column '%s' is written as '%s', because %s."
-                                .formatted(
-                                        ColumnNames.sourceName(
-                                                contract.field(column).orElseThrow()),
-                                        it.name(),
-                                        it.reason())));
+        describeColumns(table, contract, renamed).forEach(doubts);
         TypeChanges.sentence(changes).forEach(doubts);
         describeMode(mode, partial, uri).forEach(doubts);
         if (repeatsKeys(mode, partial)) {
@@ -127,8 +122,9 @@ final class ReplicationTags {
     }
 
     /** A contract that is inferred from rows has no key, but a history can use a unique column. */
-    private List<String> key(Contract contract) {
-        List<String> given = options.target().options().getOrDefault("key", contract.key());
+    private List<String> key(Table table, Contract contract) {
+        List<String> own = contract.key().isEmpty() ? keyInFile(table, contract) : contract.key();
+        List<String> given = options.target().options().getOrDefault("key", own);
         if (!given.isEmpty() || !options.request().history()) {
             ColumnNames names = new ColumnNames(contract.fields());
             return given.stream().map(it -> column(contract, names, it)).toList();
@@ -139,6 +135,26 @@ final class ReplicationTags {
                 .filter(contract::required)
                 .limit(1)
                 .toList();
+    }
+
+    /** Returns the primary key of a table in a file, unless it has nulls or a mask destroys it. */
+    private List<String> keyInFile(Table table, Contract contract) {
+        List<DeclaredColumn> declared =
+                table.inspection().columns().stream()
+                        .filter(it -> it.keyPosition() > 0)
+                        .sorted(Comparator.comparingInt(DeclaredColumn::keyPosition))
+                        .toList();
+        ColumnNames names = new ColumnNames(contract.fields());
+        List<String> key =
+                declared.stream()
+                        .map(it -> names.find(it.name()))
+                        .filter(it -> it != SourceColumns.NONE)
+                        .map(contract.fields()::get)
+                        .filter(it -> contract.required(it.name()) && !it.type().nested())
+                        .filter(it -> it.masking() == null || it.masking() == Masking.PSEUDONYM)
+                        .map(Field::name)
+                        .toList();
+        return key.size() == declared.size() && options.mergesByDeclaredKey() ? key : List.of();
     }
 
     private static String column(Contract contract, ColumnNames names, String name) {
@@ -228,6 +244,33 @@ final class ReplicationTags {
             written.put(PostgresTypes.OPTION, types);
         }
         return changes;
+    }
+
+    private List<String> describeColumns(
+            Table table,
+            Contract contract,
+            Map<String, Renamed> renamed) {
+        List<String> doubts = new ArrayList<>();
+        renamed.forEach((column, it) ->
+                doubts.add(
+                        "Column '%s' is written as '%s', because %s."
+                                .formatted(
+                                        ColumnNames.sourceName(
+                                                contract.field(column).orElseThrow()),
+                                        it.name(),
+                                        it.reason())));
+        Endpoint target = options.target();
+        // The proposal for inferred columns reports their names itself.
+        if (target.database() == null && table.inspection() instanceof Inspection.Declared) {
+            List<Field> fields = new ArrayList<>(contract.fields());
+            fields.removeIf(it -> renamed.containsKey(it.name()));
+            boolean lake = target.traits().is(DatasetKind.VERSIONED_TABLE);
+            TargetColumns.contractNames(fields, lake).ifPresent(doubts::add);
+        }
+        if (target.flatDatabase() || target.hasPostgresTypes()) {
+            TargetColumns.excess(contract.fields(), target.flatDatabase()).ifPresent(doubts::add);
+        }
+        return doubts;
     }
 
     private List<String> describeMode(String mode, boolean partial, String uri) {

@@ -2,6 +2,7 @@ package io.runink.scaffold;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.runink.api.contract.DataType.Kind;
 import io.runink.api.contract.Field;
 import io.runink.spi.connector.ColumnNames;
 import java.text.Normalizer;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +42,15 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
     /** MySQL allows neither a final space nor a character outside the basic multilingual plane. */
     private static final Pattern UNUSUAL =
             Pattern.compile("[\\p{Cntrl}\\x{10000}-\\x{10FFFF}]|\\s$");
+
+    /** The characters that a Delta table's column cannot have without column mapping. */
+    private static final Pattern NOT_IN_LAKE = Pattern.compile("[ ,;{}()\\n\\t=]");
+
+    private static final int POSTGRES_COLUMNS_MAX = 1_600;
+    private static final int INNODB_COLUMNS_MAX = 1_017;
+
+    /** InnoDB reserves 41 bytes for each, and a row can take half of a page of 16 KiB. */
+    private static final int INNODB_TEXTS_MAX = 196;
 
     /** Leaves space for a prefix and a number. */
     private static final int STEM_MAX = 50;
@@ -81,6 +92,45 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
             }
         }
         return renamed;
+    }
+
+    /**
+     * Returns a sentence for the columns that a target other than a database names as the contract
+     * does, if that differs from the source.
+     *
+     * @param lake whether it is a table, which has the source's names where it can
+     */
+    static Optional<String> contractNames(List<Field> fields, boolean lake) {
+        List<String> changed =
+                fields.stream()
+                        .filter(it -> !ColumnNames.sourceName(it).equals(it.name()))
+                        .filter(it -> !lake || NOT_IN_LAKE.matcher(ColumnNames.sourceName(it)).find())
+                        .map(it -> "'%s' becomes '%s'".formatted(ColumnNames.sourceName(it), it.name()))
+                        .toList();
+        return changed.isEmpty()
+                ? Optional.empty()
+                : Optional.of("These columns get another name: " + String.join("; ", changed) + ".");
+    }
+
+    /** Returns a sentence if PostgreSQL, or else InnoDB, cannot create a table that wide. */
+    static Optional<String> excess(List<Field> fields, boolean innodb) {
+        int most = innodb ? INNODB_COLUMNS_MAX : POSTGRES_COLUMNS_MAX;
+        long texts =
+                fields.stream()
+                        .map(Field::type)
+                        .filter(it -> it.nested() || it.kind() == Kind.STRING || it.kind() == Kind.BYTES)
+                        .count();
+        if (fields.size() <= most && (!innodb || texts <= INNODB_TEXTS_MAX)) {
+            return Optional.empty();
+        }
+        String limit =
+                fields.size() > most
+                        ? most + " columns"
+                        : "about " + INNODB_TEXTS_MAX + " text columns";
+        return Optional.of(
+                ("A table of the target can have at most %s, so a run cannot create this one. Write"
+                                + " fewer columns with the step 'select', or choose another target.")
+                        .formatted(limit));
     }
 
     private String flaw(String name, Set<String> seen) {

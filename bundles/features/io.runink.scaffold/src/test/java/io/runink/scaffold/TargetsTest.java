@@ -1,5 +1,6 @@
 package io.runink.scaffold;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,6 +89,7 @@ final class TargetsTest {
                         connector("plain", host, "HOST/DB/A.TABLE", UPSERT, MOST_DELETED, types),
                         connector("catalog", host, "", MODES, MOST_DELETED),
                         connector("drop", host, "HOST/TABLE"),
+                        connector("csv", ConnectorDescriptor.FILE, "", "separator=character::splits"),
                         connector("log", host, "HOST/TOPIC"),
                         connector("box", ConnectorDescriptor.STORAGE, "HOST/PATH"));
         ServiceBench bench = new ServiceBench(root);
@@ -102,6 +104,10 @@ final class TargetsTest {
 
     /** Returns the URI for the first of some datasets, which are separated by spaces. */
     private String uri(String source, String datasets, String target, boolean appended) {
+        return uris(source, datasets, target).of(datasets.split(" ", -1)[0], appended);
+    }
+
+    private TargetUris uris(String source, String datasets, String target) {
         Inspection none = new Inspection.Declared(List.of(), Map.of(), List.of());
         List<SourceTables.Table> tables =
                 Stream.of(datasets.split(" ", -1))
@@ -109,11 +115,56 @@ final class TargetsTest {
                         .map(it -> new SourceTables.Table(it, "", none))
                         .toList();
         return new TargetUris(
-                        endpoint(source, "source"),
-                        endpoint(target, "sink"),
-                        context.workspace().root(),
-                        new SourceTables.Found(tables, tables.size() == 1, List.of()))
-                .of(tables.getFirst().dataset().name(), appended);
+                endpoint(source, "source"),
+                endpoint(target, "sink"),
+                context.workspace().root(),
+                new SourceTables.Found(tables, tables.size() == 1, List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.t public.a_t public.a_t_2, db://h/dw/raw, raw.a_t_3 raw.a_t raw.a_t_2",
+        "a.t public.a_t, flat://h/dw, a_t_2 a_t",
+        "public.\"Orders\" public.orders, db://h/dw, public.Orders_2 public.orders",
+        "public.\"a.b\" public.a_b, lake://h/raw, raw.a_b_2 raw.a_b",
+        "public.\"A-B\" public.a_b public.a_b_2, drop://h, a_b_3 a_b a_b_2",
+        "public.\"A-B\" public.a_b, log://h/, a_b_2 a_b",
+        "public.\"A-B\" public.a_b, json://out/, a_b_2.json a_b.json"
+    })
+    void noCopyGetsTheNameOfAnotherTable(String datasets, String target, String expected) {
+        TargetUris uris = uris("db://h/shop", datasets, target);
+        String[] names = datasets.split(" ", -1);
+
+        assertThat(Stream.of(names).map(it -> uris.of(it, false).replaceFirst(".*/", "")))
+                .containsExactly(expected.split(" ", -1));
+        assertThat(uris.renaming().orElseThrow()).contains(names[0]).doesNotContain(";");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"out/a.tsv, true", "box://h/a.TSV.gz, true", "out/a.csv, false"})
+    void aTsvFileHasTabs(String target, boolean tabs) {
+        assertThat(
+                        options(new DatasetLocation("", "db://h/shop", Map.of()), target, false)
+                                .sinkOptions(target, "replace", false)
+                                .get("separator"))
+                .isEqualTo(tabs ? List.of("tab") : null);
+    }
+
+    @Test
+    void changedNamesAndExcessiveWidthsAreReported() {
+        DataType text = DataType.parse("string");
+        List<Field> fields =
+                List.of(
+                        new Field("full_name", "fullName", text, false, null, null, List.of(), List.of(), null, "Full Name", null),
+                        new Field("a_b", "aB", text, false, null, null, List.of(), List.of(), null, "a.b", null));
+
+        assertThat(TargetColumns.contractNames(fields, true))
+                .contains("These columns get another name: 'Full Name' becomes 'full_name'.");
+        assertThat(TargetColumns.contractNames(fields, false).orElseThrow()).contains("'a_b'");
+        assertThat(TargetColumns.excess(nCopies(196, fields.getFirst()), true)).isEmpty();
+        assertThat(TargetColumns.excess(nCopies(200, fields.getFirst()), true)).isPresent();
+        assertThat(TargetColumns.excess(nCopies(1600, fields.getFirst()), false)).isEmpty();
+        assertThat(TargetColumns.excess(nCopies(1601, fields.getFirst()), false)).isPresent();
     }
 
     @ParameterizedTest
@@ -133,6 +184,7 @@ final class TargetsTest {
         "a.json, rates, log://h/fx, true, log://h/fx",
         "a.json, rates, box://h.org, false, box://h.org/rates.parquet",
         "a.json, rates, box://h/v1.0/, true, box://h/v1.0/rates/",
+        "a.json, rates, box://h/fx.csv.gz, false, box://h/fx.csv.gz",
         "a.json, rates, out/fx.json, false, json://out/fx.json",
         "a.json, rates, out/fx.json, true, json://out/fx/",
         "db://h/shop, hr.staff public.a, db://h/dw, false, db://h/dw/hr.staff",
@@ -157,6 +209,7 @@ final class TargetsTest {
         "db://h/shop, a b, out/a.json, is one file",
         "db://h/shop, a b, db://h/dw/raw.a, is not the URI of a database",
         "a.json, a, b.json.gz, does not compress",
+        "a.json, a, box://h/b.json.zip, 'specify ''box://h/b.json.gz'''",
         "a.json, a, unknown://h/a, no installed connector can write",
         "a.json, a, http://h/a, 'specify ''https://h:80/a'' with --to-option tls=off'"
     })

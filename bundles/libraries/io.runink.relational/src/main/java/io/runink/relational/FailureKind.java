@@ -12,6 +12,8 @@ public enum FailureKind {
     LOCKED,
     SNAPSHOT_OFF,
     SYNTAX,
+    /** The server cannot define a table with that many columns. */
+    TOO_WIDE,
     TOO_LONG,
     OUT_OF_RANGE,
     NOT_OF_TYPE,
@@ -23,6 +25,8 @@ public enum FailureKind {
     RAISED,
     NO_PARTITION,
     STATEMENT_LOGGING,
+    /** The definition of a table or view forbids a change, whichever rows it has. */
+    UNCHANGEABLE,
     OTHER;
 
     /** Classifies a failure by the standard class of its SQLSTATE. */

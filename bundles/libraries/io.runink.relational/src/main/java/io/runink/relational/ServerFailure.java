@@ -60,6 +60,19 @@ public record ServerFailure(FailureKind kind, String code, String rejection) {
                             table,
                             "the server of %s is out of connections, memory or disk space " + code,
                             "free capacity on the server, then run again");
+            case TOO_WIDE ->
+                    SqlError.TYPE_UNFIT.at(
+                            table,
+                            "%s would exceed the server's limit on the number of columns or on the"
+                                    + " size of a row "
+                                    + code,
+                            "write fewer columns to each table with the step 'select', or write"
+                                    + " to a file");
+            case UNCHANGEABLE ->
+                    SqlError.TYPE_UNFIT.at(
+                            table,
+                            "the definition or a trigger of %s does not allow this change " + code,
+                            "write to an ordinary table, or correct the view or trigger");
             case SYNTAX ->
                     SqlError.QUERY.at(
                             table,

@@ -75,6 +75,16 @@ public record SinkErrors(TableUri table) {
                                 + " duplicates with @Unique in the contract");
     }
 
+    /** Reports duplicates in a unique key, of whose columns the table fills some itself. */
+    public RuninkException duplicateOfUnwritten(List<String> key, List<String> absent) {
+        return table.code(SqlError.VALUE_REFUSED)
+                .exception(
+                        ("several rows of this run get the same value in the key %s of %s, because"
+                                        + " the table fills in %s, which the contract lacks")
+                                .formatted(quoted(key), table.place(), quoted(absent)),
+                        "write the values that make the key unique, or drop its index");
+    }
+
     /** Reports an error that a trigger has raised. Its message may contain row values. */
     public RuninkException raised(String code) {
         return SqlError.VALUE_REFUSED.at(

@@ -3,6 +3,7 @@ package io.runink.connector.jdbc;
 import static io.runink.tck.sharing.ConstraintCases.Write.ALL;
 import static io.runink.tck.sharing.ConstraintCases.Write.UNVERSIONED;
 import static io.runink.tck.sharing.ConstraintCases.Write.UPDATING;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.tck.sharing.ConstraintCases;
 import io.runink.tck.sharing.ConstraintCases.Case;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** No constraint of a MySQL or MariaDB table leaves a committed run that cannot be published. */
@@ -103,14 +105,14 @@ final class JdbcConstraintsIT {
                             "a failing generated column",
                             ALL,
                             "g int AS (1 / (length(v) - 4)) STORED",
-                            "2|long",
-                            "RNK-JDBC-014"),
+ "2|long",
+ "divides by zero"),
                     new Case(
                             "an overflowing generated column",
                             ALL,
                             "g smallint AS (length(v) * 9999) STORED",
-                            "2|long",
-                            "out of range"),
+ "2|long",
+ "column 'g' of"),
                     new Case(
                             "an overflowing virtual column",
                             ALL,
@@ -179,6 +181,12 @@ final class JdbcConstraintsIT {
                             "2|ab",
                             "RNK-JDBC-014"),
                     new Case(
+                            "an index on a conversion",
+                            Set.of(Write.APPEND, Write.UPSERT),
+                            "KEY ((cast(if(v = 'long', v, '1') AS unsigned)))",
+                            "2|long",
+                            "the expression of an index"),
+                    new Case(
                             "a required generated column",
                             ALL,
                             "g int AS (nullif(length(v), 4)) VIRTUAL NOT NULL",
@@ -188,6 +196,14 @@ final class JdbcConstraintsIT {
     @TestFactory
     Stream<DynamicTest> inMariadbAViolationIsRejectedOrFailsTheRunBeforeItsCommit() {
         return ConstraintCases.tests(new ConstraintLogin("mariadb"), CASES);
+    }
+
+    @Test
+    void aDuplicateInAColumnOutsideTheContractNamesThatColumn() throws Exception {
+        ConstraintCases table = new ConstraintCases(new ConstraintLogin("mysql"), Write.UPSERT);
+        table.create("tenant int DEFAULT 1 UNIQUE");
+        assertThatThrownBy(() -> table.prepare("3|c"))
+                .hasMessageContaining("fills in 'tenant', which the contract lacks");
     }
 
     @TestFactory

@@ -383,6 +383,17 @@ final class PostgresConstraintsIT {
         assertThat(table.rows("id")).containsExactly("1", "3");
     }
 
+    @Test
+    void aPublishedTableWithoutAReplicaIdentityIsNotCalledAServerFailure() throws Exception {
+        ConstraintCases table = new ConstraintCases(ADMINISTRATOR, Write.UPSERT);
+        table.create("CHECK (true)");
+        table.execute("ALTER TABLE @ REPLICA IDENTITY NOTHING;\nCREATE PUBLICATION @ FOR TABLE @");
+        assertThatThrownBy(() -> table.prepare("1|b")).hasMessageContaining("replica identity");
+        table.execute("ALTER TABLE @ REPLICA IDENTITY DEFAULT");
+        table.load("1|b");
+        table.execute("DROP PUBLICATION @");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -21,6 +21,14 @@ public final class ServerFailures {
     private static final Pattern CONSTRAINT =
             Pattern.compile("(?i)(?:constraint|key) [`'\"]([^`'\"]+)[`'\"]");
 
+    /** Matches the whole of MySQL's messages that name a column, and contain no value. */
+    private static final Pattern OVERFLOW =
+            Pattern.compile(
+                    "(?:\\(conn=\\d+\\) |Data truncation: )?(?:Data too long|Out of range value)"
+                            + " for column '(.{1,64})' at row \\d+");
+
+    private static final String DIVISION_BY_ZERO = "22012";
+
     private ServerFailures() {}
 
     /**
@@ -44,7 +52,9 @@ public final class ServerFailures {
                             .formatted(address.place()),
                     "change binlog_format on the server");
         }
-        return failure.at(address, column(e, columns));
+        // A generated column is not among those that are written.
+        Matcher overflow = OVERFLOW.matcher(String.valueOf(root(e).getMessage()));
+        return failure.at(address, overflow.matches() ? overflow.group(1) : column(e, columns));
     }
 
     /** Translates the failure of a statement that stages rows or moves them to their table. */
@@ -59,7 +69,17 @@ public final class ServerFailures {
 
     private static ServerFailure classify(SQLException e, DatasetUri address) {
         FailureKind kind = failure(e, address.dialect());
-        return new ServerFailure(kind, "(" + code(e) + ")", kind.rejection());
+        return new ServerFailure(kind, "(" + code(e) + ")", rejection(e, kind));
+    }
+
+    private static String rejection(SQLException e, FailureKind kind) {
+        if (DIVISION_BY_ZERO.equals(root(e).getSQLState())) {
+            return "an expression of the table divides by zero";
+        }
+        boolean index = String.valueOf(root(e).getMessage()).contains(" for functional index '");
+        return index && !kind.rejection().isEmpty()
+                ? "it does not fit the expression of an index"
+                : kind.rejection();
     }
 
     /** Translates the failure of a SELECT, where a value error means that an expression failed. */
@@ -78,9 +98,10 @@ public final class ServerFailures {
                     case LOCKED -> "another transaction is in conflict";
                     case CONNECTION_LOST -> "the connection was lost";
                     case SYNTAX -> "the statement is invalid";
-                    case SERVER_FULL, SNAPSHOT_OFF, STATEMENT_LOGGING, RAISED, OTHER ->
+                    case TOO_WIDE -> "a table or row is too large";
+ case SERVER_FULL, SNAPSHOT_OFF, STATEMENT_LOGGING, RAISED, UNCHANGEABLE, OTHER ->
                             "the statement failed";
-                    default -> "a value was rejected: " + failure.rejection();
+                    default -> "a value was rejected: " + rejection(e, failure);
                 };
         return reason + " (" + code(e) + ")";
     }

@@ -68,7 +68,10 @@ record RowConstraints(DatasetUri target, Load load, List<String> columns) {
                     && !load.rowKeys().contains(key)) {
                 List<String> named = new ArrayList<>(key.columns());
                 load.plan().shape().managed().forEach(it -> named.remove(it.name()));
-                throw target.errors().duplicate(named, StagingChecks.COLLATION);
+                List<String> absent = named.stream().filter(it -> !columns.contains(it)).toList();
+                throw absent.isEmpty()
+                        ? target.errors().duplicate(named, StagingChecks.COLLATION)
+                        : target.errors().duplicateOfUnwritten(named, absent);
             }
         }
     }

@@ -73,6 +73,20 @@ public final class ServerFailures {
                     "a row-level security policy of %s refused a row " + code,
                     "reject or filter such rows in the scenario, or change the policy");
         }
+        if (routine.equals("CheckCmdReplicaIdentity")) {
+            return SqlError.KEY_UNFIT.at(
+                    address,
+                    "%s is in a publication, but has no replica identity that allows updates and"
+                            + " deletes "
+                            + code,
+                    "give it a primary key and REPLICA IDENTITY DEFAULT, or remove it from the"
+                            + " publication");
+        }
+        // The same SQLSTATEs also describe temporary conditions, such as a recovery.
+        if (routine.matches("CheckValidResultRel|error_view_not_updatable|rewriteTargetView")
+                && state.matches("55000|0A000|42809")) {
+            return new ServerFailure(FailureKind.UNCHANGEABLE, code, "").at(address, "");
+        }
         return switch (state) {
             case "428C9" ->
                     SqlError.TYPE_UNFIT.at(
@@ -96,6 +110,7 @@ public final class ServerFailures {
                     case "42703" -> FailureKind.COLUMN_MISSING;
                     case "42501" -> FailureKind.NO_RIGHT;
                     case "28000", "28P01", "40000", "40002", "40003" -> FailureKind.OTHER;
+                    case "54011" -> FailureKind.TOO_WIDE;
                     case "55P03" -> FailureKind.LOCKED;
                     case "22001" -> FailureKind.TOO_LONG;
                     case "22003" -> FailureKind.OUT_OF_RANGE;
