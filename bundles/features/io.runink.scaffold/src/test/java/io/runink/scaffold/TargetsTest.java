@@ -127,7 +127,7 @@ final class TargetsTest {
         "a.t public.a_t, flat://h/dw, a_t_2 a_t",
         "public.\"Orders\" public.orders, db://h/dw, public.Orders_2 public.orders",
         "public.\"a.b\" public.a_b, lake://h/raw, raw.a_b_2 raw.a_b",
-        "public.\"A-B\" public.a_b public.a_b_2, drop://h, a_b_3 a_b a_b_2",
+        "public.\"A-B\" public.a_b public.a_b_2, box://h/, a_b_3.parquet a_b.parquet a_b_2.parquet",
         "public.\"A-B\" public.a_b, log://h/, a_b_2 a_b",
         "public.\"A-B\" public.a_b, json://out/, a_b_2.json a_b.json"
     })
