@@ -49,7 +49,7 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
     private static final int POSTGRES_COLUMNS_MAX = 1_600;
     private static final int INNODB_COLUMNS_MAX = 1_017;
 
-    /** InnoDB reserves 41 bytes for each, and a row can take half of a page of 16 KiB. */
+    /** MySQL reserves 41 bytes for each, and a row can take half of a page of 16 KiB. */
     private static final int INNODB_TEXTS_MAX = 196;
 
     /** Leaves space for a prefix and a number. */
@@ -125,12 +125,12 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
         }
         String limit =
                 fields.size() > most
-                        ? most + " columns"
-                        : "about " + INNODB_TEXTS_MAX + " text columns";
+                        ? "The target allows " + most + " columns in a table"
+                        : "MySQL allows about 196 text columns in a table, and MariaDB about 383";
         return Optional.of(
-                ("A table of the target can have at most %s, so a run cannot create this one. Write"
-                                + " fewer columns with the step 'select', or choose another target.")
-                        .formatted(limit));
+                limit
+                        + ". If a run cannot create this one, write fewer columns with the step"
+                        + " 'select', or choose another target.");
     }
 
     private String flaw(String name, Set<String> seen) {

@@ -126,6 +126,8 @@ final class TargetUris {
             List<String> numbered = new ArrayList<>();
             Comparator<String> changed =
                     Comparator.comparing((String it) -> !keeps(it, wanted.apply(it)))
+                            // With several schemas, every name may get a prefix.
+                            .thenComparing(it -> !wanted.apply(it).endsWith(table(it)))
                             .thenComparing(it -> !it.equals(it.toLowerCase(Locale.ROOT)));
             for (String it : datasets.stream().sorted(changed).toList()) {
                 copies.put(it, wanted.apply(it));

@@ -140,6 +140,12 @@ final class TargetsTest {
         assertThat(uris.renaming().orElseThrow()).contains(names[0]).doesNotContain(";");
     }
 
+    @Test
+    void aPrefixDoesNotGiveATableTheNameOfAnother() {
+        assertThat(uri("db://h/shop", "s.\"a-b\" s.a_b t.c", "json://out/", false))
+                .isEqualTo("json://out/s_a_b_2.json");
+    }
+
     @ParameterizedTest
     @CsvSource({"out/a.tsv, true", "box://h/a.TSV.gz, true", "out/a.csv, false"})
     void aTsvFileHasTabs(String target, boolean tabs) {

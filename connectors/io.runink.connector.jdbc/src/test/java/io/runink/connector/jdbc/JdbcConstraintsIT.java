@@ -3,13 +3,20 @@ package io.runink.connector.jdbc;
 import static io.runink.tck.sharing.ConstraintCases.Write.ALL;
 import static io.runink.tck.sharing.ConstraintCases.Write.UNVERSIONED;
 import static io.runink.tck.sharing.ConstraintCases.Write.UPDATING;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.connector.jdbc.dialect.MysqlDialects;
+import io.runink.connector.jdbc.server.ServerFailures;
+import io.runink.relational.FailureKind;
 import io.runink.tck.sharing.ConstraintCases;
 import io.runink.tck.sharing.ConstraintCases.Case;
 import io.runink.tck.sharing.ConstraintCases.Write;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -204,6 +211,17 @@ final class JdbcConstraintsIT {
         table.create("tenant int DEFAULT 1 UNIQUE");
         assertThatThrownBy(() -> table.prepare("3|c"))
                 .hasMessageContaining("fills in 'tenant', which the contract lacks");
+    }
+
+    @Test
+    void aTableWithTooManyTextColumnsIsNotAnInvalidQuery() {
+        String columns =
+                IntStream.range(0, 200).mapToObj(it -> "c" + it + " longtext").collect(Collectors.joining(", "));
+        ConstraintCases table = new ConstraintCases(new ConstraintLogin("mysql"), Write.APPEND);
+        assertThatThrownBy(() -> table.create(columns))
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        it -> assertThat(ServerFailures.failure(it, MysqlDialects.MYSQL)).isEqualTo(FailureKind.TOO_WIDE));
     }
 
     @TestFactory

@@ -29,6 +29,9 @@ public final class ServerFailures {
 
     private static final String DIVISION_BY_ZERO = "22012";
 
+    /** MySQL's driver replaces the SQLSTATE of this error. */
+    private static final int MYSQL_DIVISION_BY_ZERO = 1365;
+
     private ServerFailures() {}
 
     /**
@@ -73,7 +76,8 @@ public final class ServerFailures {
     }
 
     private static String rejection(SQLException e, FailureKind kind) {
-        if (DIVISION_BY_ZERO.equals(root(e).getSQLState())) {
+        if (DIVISION_BY_ZERO.equals(root(e).getSQLState())
+ || (kind == FailureKind.NOT_OF_TYPE && root(e).getErrorCode() == MYSQL_DIVISION_BY_ZERO)) {
             return "an expression of the table divides by zero";
         }
         boolean index = String.valueOf(root(e).getMessage()).contains(" for functional index '");
