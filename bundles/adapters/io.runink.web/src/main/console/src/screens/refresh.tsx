@@ -26,7 +26,7 @@ export function RefreshPage() {
       <>
         <Head title={summary(datasets)} command={["runi", "refresh", "--dry-run"]} />
         <Read answer={plan}>{({ steps }) => <>{[...new Set(steps.map((it) => it.herd))].map((name) => <Plan key={name} name={name} steps={steps.filter((it) => it.herd === name)} />)}</>}</Read>
-        {datasets.length > 0 && <States datasets={worstFirst(datasets)} />}
+        {datasets.length > 0 && <div class="block"><States datasets={worstFirst(datasets)} /></div>}
       </>
     )}</Read>
   );
@@ -84,7 +84,7 @@ function Plan({ name, steps }: { name: string; steps: readonly Step[] }) {
 }
 
 function States({ datasets }: { datasets: readonly DatasetStatus[] }) {
-  const name = shortNames([...new Set(datasets.map((it) => it.dataset))]);
+  const name = shortNames(datasets.map((it) => ({ uri: it.dataset })));
   return (
     <Section title="Datasets" aside={datasets.length > SHOWN && `${SHOWN} of ${count(datasets.length)}`}>
       <Table head={<tr><th>State</th><th>Dataset</th><th class="wide">Herd</th><th class="wide">Reason</th></tr>}>
