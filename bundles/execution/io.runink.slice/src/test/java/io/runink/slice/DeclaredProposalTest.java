@@ -59,7 +59,8 @@ final class DeclaredProposalTest {
         }
         StringBuilder java = new StringBuilder();
         for (Proposal it : proposals) {
-            java.append(it.java().substring(java.isEmpty() ? 0 : it.java().indexOf("\n@Contract(")));
+            java.append(
+                    it.java().substring(java.isEmpty() ? 0 : it.java().indexOf("\n@Contract(")));
         }
 
         List<Contract> contracts =

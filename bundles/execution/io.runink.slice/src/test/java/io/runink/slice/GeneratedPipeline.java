@@ -140,7 +140,8 @@ final class GeneratedPipeline {
 
         private static CheckDescriptor typed(String kind, String annotation, String... types) {
             List<String> annotations = List.of("io.runink.api." + annotation);
-            return new CheckDescriptor(kind, RuleClass.RECORD, annotations, List.of(types), "checks");
+            return new CheckDescriptor(
+                    kind, RuleClass.RECORD, annotations, List.of(types), "checks");
         }
 
         private static CheckDescriptor check(String kind, RuleClass type, String... annotations) {

@@ -76,7 +76,9 @@ final class ReplicationFiles {
                 new ReplicationTagOptions(
                         context.workspace(), context.plugins(), request, source, target);
         tagOptions.requireValid();
-        this.found = new SourceTables(context, source, request, doubts, omitted).find(tagOptions::isCopy);
+        this.found =
+                new SourceTables(context, source, request, doubts, omitted)
+                        .find(tagOptions::isCopy);
         this.uris = new TargetUris(source, target, root, found);
         this.name = request.name().isEmpty() ? derivedName(source) : request.name();
     }
@@ -97,7 +99,9 @@ final class ReplicationFiles {
         Map<String, Table> tables = new LinkedHashMap<>();
         for (SourceTables.Table table : found.tables()) {
             List<DeclaredColumn> key =
-                    table.inspection().columns().stream().filter(it -> it.keyPosition() > 0).toList();
+                    table.inspection().columns().stream()
+                            .filter(it -> it.keyPosition() > 0)
+                            .toList();
             if (request.changes() && key.isEmpty()) {
                 omitted.put(table.dataset().name(), "no key");
             } else if (request.changes() && key.stream().anyMatch(it -> it.type().nested())) {

@@ -244,9 +244,7 @@ final class ReplicationTags {
     }
 
     private List<String> describeColumns(
-            Table table,
-            Contract contract,
-            Map<String, Renamed> renamed) {
+            Table table, Contract contract, Map<String, Renamed> renamed) {
         List<String> doubts = new ArrayList<>();
         renamed.forEach((column, it) ->
                 doubts.add(

@@ -104,12 +104,16 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
         List<String> changed =
                 fields.stream()
                         .filter(it -> !ColumnNames.sourceName(it).equals(it.name()))
-                        .filter(it -> !lake || NOT_IN_LAKE.matcher(ColumnNames.sourceName(it)).find())
-                        .map(it -> "'%s' becomes '%s'".formatted(ColumnNames.sourceName(it), it.name()))
+                        .filter(it ->
+                                !lake || NOT_IN_LAKE.matcher(ColumnNames.sourceName(it)).find())
+                        .map(it ->
+                                "'%s' becomes '%s'"
+                                        .formatted(ColumnNames.sourceName(it), it.name()))
                         .toList();
         return changed.isEmpty()
                 ? Optional.empty()
-                : Optional.of("These columns get another name: " + String.join("; ", changed) + ".");
+                : Optional.of(
+                        "These columns get another name: " + String.join("; ", changed) + ".");
     }
 
     /** Returns a sentence if PostgreSQL, or else InnoDB, cannot create a table that wide. */
@@ -118,7 +122,8 @@ record TargetColumns(Set<String> managed, Set<String> reserved, boolean foreign)
         long texts =
                 fields.stream()
                         .map(Field::type)
-                        .filter(it -> it.nested() || it.kind() == Kind.STRING || it.kind() == Kind.BYTES)
+                        .filter(it ->
+                                it.nested() || it.kind() == Kind.STRING || it.kind() == Kind.BYTES)
                         .count();
         if (fields.size() <= most && (!innodb || texts <= INNODB_TEXTS_MAX)) {
             return Optional.empty();

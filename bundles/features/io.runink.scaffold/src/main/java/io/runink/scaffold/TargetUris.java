@@ -145,7 +145,9 @@ final class TargetUris {
     }
 
     private boolean keeps(String name, String copy) {
-        return table(name).replaceAll("^\"|\"$", "").equals(copy.substring(copy.lastIndexOf('.') + 1));
+        return table(name)
+                .replaceAll("^\"|\"$", "")
+                .equals(copy.substring(copy.lastIndexOf('.') + 1));
     }
 
     private static String snakeCase(String name) {

@@ -89,7 +89,8 @@ final class TargetsTest {
                         connector("plain", host, "HOST/DB/A.TABLE", UPSERT, MOST_DELETED, types),
                         connector("catalog", host, "", MODES, MOST_DELETED),
                         connector("drop", host, "HOST/TABLE"),
-                        connector("csv", ConnectorDescriptor.FILE, "", "separator=character::splits"),
+                        connector(
+                                "csv", ConnectorDescriptor.FILE, "", "separator=character::splits"),
                         connector("log", host, "HOST/TOPIC"),
                         connector("box", ConnectorDescriptor.STORAGE, "HOST/PATH"));
         ServiceBench bench = new ServiceBench(root);
@@ -161,8 +162,21 @@ final class TargetsTest {
         DataType text = DataType.parse("string");
         List<Field> fields =
                 List.of(
-                        new Field("full_name", "fullName", text, false, null, null, List.of(), List.of(), null, "Full Name", null),
-                        new Field("a_b", "aB", text, false, null, null, List.of(), List.of(), null, "a.b", null));
+                        new Field(
+                                "full_name",
+                                "fullName",
+                                text,
+                                false,
+                                null,
+                                null,
+                                List.of(),
+                                List.of(),
+                                null,
+                                "Full Name",
+                                null),
+                        new Field(
+                                "a_b", "aB", text, false, null, null, List.of(), List.of(), null,
+                                "a.b", null));
 
         assertThat(TargetColumns.contractNames(fields, true))
                 .contains("These columns get another name: 'Full Name' becomes 'full_name'.");

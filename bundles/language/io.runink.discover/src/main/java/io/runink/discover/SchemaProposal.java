@@ -152,7 +152,9 @@ final class SchemaProposal {
                 .formatted(declared, limit, remedy);
     }
 
-    /** Returns what to say about the declared rules that a contract does not allow; else nothing. */
+    /**
+     * Returns what to say about the declared rules that a contract does not allow; else nothing.
+     */
     private static String ruleDoubt(DeclaredColumn column) {
         List<String> omitted = new ArrayList<>();
         if (array(column) && column.keyPosition() > 0) {
@@ -241,7 +243,9 @@ final class SchemaProposal {
         // The target's column is created from these rules, which a pseudonym would violate.
         if (mask == ProposedMask.NONE && !column.values().isEmpty() && enumerable(column)) {
             marks.add("@OneOf(" + list(column.values()) + ")");
-        } else if (mask == ProposedMask.NONE && column.length() > 0 && tested(column) == Kind.STRING) {
+        } else if (mask == ProposedMask.NONE
+                && column.length() > 0
+                && tested(column) == Kind.STRING) {
             marks.add("@Length(max = " + column.length() + ")");
         }
         marks.add(type);

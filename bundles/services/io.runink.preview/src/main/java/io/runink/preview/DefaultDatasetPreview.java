@@ -99,7 +99,8 @@ public final class DefaultDatasetPreview implements DatasetPreview {
     @Override
     public ExternalListing discover(Caller caller, DatasetLocation location) {
         ServiceContext context = context(caller, location.herd());
-        return new DatasetListing(context, discovery, contracts, environmentReader).of(ExternalCatalog.withScheme(context, location));
+        return new DatasetListing(context, discovery, contracts, environmentReader)
+                .of(ExternalCatalog.withScheme(context, location));
     }
 
     @Override

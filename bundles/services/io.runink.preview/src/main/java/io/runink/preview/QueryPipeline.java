@@ -102,7 +102,10 @@ record QueryPipeline(
         Set<String> words =
                 all.stream()
                         .flatMap(it ->
-                                Stream.of(it, it.replaceFirst("\\d$", ""), it.replaceFirst("\\d\\d$", "")))
+                                Stream.of(
+                                        it,
+                                        it.replaceFirst("\\d$", ""),
+                                        it.replaceFirst("\\d\\d$", "")))
                         .map(ColumnNames::fold)
                         .collect(Collectors.toSet());
         return violated.stream()
@@ -144,7 +147,8 @@ record QueryPipeline(
                             .options();
             ResolvedDataset address = ResolvedDataset.inspected(uri, given, context);
             String name = table(address.name(), tables.stream().map(Table::name).toList());
-            tables.add(new Table(name, address, proposal(pipeline, address, given, name, warnings)));
+            tables.add(
+                    new Table(name, address, proposal(pipeline, address, given, name, warnings)));
         }
         return tables;
     }
@@ -218,7 +222,9 @@ record QueryPipeline(
                             .map(DeclaredColumn::withoutRules)
                             .toList();
             return text ->
-                    discovery.get().propose(new Discovery.Schema(table, given, retyped(columns, text)));
+                    discovery
+                            .get()
+                            .propose(new Discovery.Schema(table, given, retyped(columns, text)));
         }
         FormatDetector.Detected detected =
                 new FormatDetector(pipeline, address, INFERENCE_ROWS, sensitive.hidden())
@@ -233,13 +239,22 @@ record QueryPipeline(
             Findings found = detected.findings();
             List<DeclaredColumn> types = new ArrayList<>(found.declared());
             types.removeIf(it -> text.test(it.name()));
-            columns.stream().map(ColumnProfile::name).filter(text).forEach(it -> types.add(string(it)));
+            columns.stream()
+                    .map(ColumnProfile::name)
+                    .filter(text)
+                    .forEach(it -> types.add(string(it)));
             Findings findings = new Findings(types, found.choices(), found.retry(), found.hidden());
             return discovery
                     .get()
                     .propose(
                             new Discovery.Dataset(
-                                    table, detected.options(), 0, false, columns, findings, detected.unsupported()));
+                                    table,
+                                    detected.options(),
+                                    0,
+                                    false,
+                                    columns,
+                                    findings,
+                                    detected.unsupported()));
         };
     }
 

@@ -97,10 +97,10 @@ final class SensitiveColumnsTest {
                         List.of(),
                         List.of(),
                         new TreeMap<>());
- if (uri.contains("{shop}")) {
- Authority unbound = new Authority(List.of(), List.of("{shop}"));
- dag = dag.with(dag.labels(), dag.nodes(), new TreeMap<>(Map.of("in", unbound)));
-}
+        if (uri.contains("{shop}")) {
+            Authority unbound = new Authority(List.of(), List.of("{shop}"));
+            dag = dag.with(dag.labels(), dag.nodes(), new TreeMap<>(Map.of("in", unbound)));
+        }
         DagCompiler.Compiled compiled =
                 new DagCompiler.Compiled(
                         dag,

@@ -137,7 +137,9 @@ final class Table {
                     proposed
                             ? "if the table starts earlier, specify its first cell, as in range=\"%s\""
                                     .formatted(CellRange.reference(range.firstColumn(), top))
-                            : "specify the first cell of the header, such as range=\"" + start + "\"");
+                            : "specify the first cell of the header, such as range=\""
+                                    + start
+                                    + "\"");
             if (proposed) {
                 names.propose("range", start, "the rows above it are narrower than the table");
             }

@@ -112,14 +112,14 @@ final class JdbcConstraintsIT {
                             "a failing generated column",
                             ALL,
                             "g int AS (1 / (length(v) - 4)) STORED",
- "2|long",
- "divides by zero"),
+                            "2|long",
+                            "divides by zero"),
                     new Case(
                             "an overflowing generated column",
                             ALL,
                             "g smallint AS (length(v) * 9999) STORED",
- "2|long",
- "column 'g' of"),
+                            "2|long",
+                            "column 'g' of"),
                     new Case(
                             "an overflowing virtual column",
                             ALL,
@@ -216,12 +216,16 @@ final class JdbcConstraintsIT {
     @Test
     void aTableWithTooManyTextColumnsIsNotAnInvalidQuery() {
         String columns =
-                IntStream.range(0, 200).mapToObj(it -> "c" + it + " longtext").collect(Collectors.joining(", "));
+                IntStream.range(0, 200)
+                        .mapToObj(it -> "c" + it + " longtext")
+                        .collect(Collectors.joining(", "));
         ConstraintCases table = new ConstraintCases(new ConstraintLogin("mysql"), Write.APPEND);
         assertThatThrownBy(() -> table.create(columns))
                 .isInstanceOfSatisfying(
                         SQLException.class,
-                        it -> assertThat(ServerFailures.failure(it, MysqlDialects.MYSQL)).isEqualTo(FailureKind.TOO_WIDE));
+                        it ->
+                                assertThat(ServerFailures.failure(it, MysqlDialects.MYSQL))
+                                        .isEqualTo(FailureKind.TOO_WIDE));
     }
 
     @TestFactory

@@ -40,7 +40,8 @@ final class SqliteCatalog {
     }
 
     /** The rules are SQLite's for the affinity of a column, which values need not follow. */
-    private static Map<String, String> describe(TableDefinition.Column column, TableDefinition table) {
+    private static Map<String, String> describe(
+            TableDefinition.Column column, TableDefinition table) {
         String declared = column.type().toUpperCase(Locale.ROOT);
         String real = declared.matches(".*(REAL|FLOA|DOUB).*") ? "float64" : "string";
         return Map.of(

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param byId whether rows are stored by row ID
  * @param primaryKey the names of its columns, in lowercase
  */
-record TableDefinition(List<Column> columns, List<String> computed, boolean byId, List<String> primaryKey) {
+record TableDefinition(
+        List<Column> columns, List<String> computed, boolean byId, List<String> primaryKey) {
 
     /** The keywords that start a table constraint rather than a column. */
     private static final Set<String> CONSTRAINTS =

@@ -79,10 +79,13 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
         }
         Function<String, List<String>> files =
                 uri ->
-                        of(pipeline.catalogue(
-                                        ResolvedDataset.of(uri, location.options(), context),
-                                        location.options()))
-                                .datasets().stream()
+                        of(
+                                        pipeline.catalogue(
+                                                ResolvedDataset.of(
+                                                        uri, location.options(), context),
+                                                location.options()))
+                                .datasets()
+                                .stream()
                                 .map(ExternalDataset::name)
                                 .toList();
         return format(location.uri(), files)
@@ -104,7 +107,8 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
                                 .map(Path::toString)
                                 .toList();
         return format(path, files)
-                .map(it -> new DatasetLocation(location.herd(), it + "://" + path, location.options()))
+                .map(it ->
+                        new DatasetLocation(location.herd(), it + "://" + path, location.options()))
                 .orElse(location);
     }
 
@@ -121,7 +125,9 @@ public record ExternalCatalog(List<ExternalDataset> datasets, List<DeclaredColum
         }
         String pattern = uri.replaceFirst("/+$", "") + "/**/*";
         Optional<String> known =
-                files.apply(pattern).stream().filter(it -> FileFormats.of(it).isPresent()).findFirst();
+                files.apply(pattern).stream()
+                        .filter(it -> FileFormats.of(it).isPresent())
+                        .findFirst();
         if (known.isPresent()) {
             String name = known.get();
             throw ServiceError.WRONG_USAGE.exception(

@@ -77,7 +77,8 @@ public final class ServerFailures {
 
     private static String rejection(SQLException e, FailureKind kind) {
         if (DIVISION_BY_ZERO.equals(root(e).getSQLState())
- || (kind == FailureKind.NOT_OF_TYPE && root(e).getErrorCode() == MYSQL_DIVISION_BY_ZERO)) {
+                || (kind == FailureKind.NOT_OF_TYPE
+                        && root(e).getErrorCode() == MYSQL_DIVISION_BY_ZERO)) {
             return "an expression of the table divides by zero";
         }
         boolean index = String.valueOf(root(e).getMessage()).contains(" for functional index '");
@@ -103,7 +104,12 @@ public final class ServerFailures {
                     case CONNECTION_LOST -> "the connection was lost";
                     case SYNTAX -> "the statement is invalid";
                     case TOO_WIDE -> "a table or row is too large";
- case SERVER_FULL, SNAPSHOT_OFF, STATEMENT_LOGGING, RAISED, UNCHANGEABLE, OTHER ->
+                    case SERVER_FULL,
+                            SNAPSHOT_OFF,
+                            STATEMENT_LOGGING,
+                            RAISED,
+                            UNCHANGEABLE,
+                            OTHER ->
                             "the statement failed";
                     default -> "a value was rejected: " + rejection(e, failure);
                 };
