@@ -1,6 +1,5 @@
 package io.runink.scaffold;
 
-import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.discover.DeclaredColumn;
@@ -125,7 +124,7 @@ final class ReplicationTags {
                 .toList();
     }
 
-    /** Returns the primary key of a table in a file, unless it has nulls or a mask destroys it. */
+    /** Returns the primary key of a table in a file, unless it has nulls or is masked. */
     private List<String> keyInFile(Table table, Contract contract) {
         List<DeclaredColumn> declared =
                 table.inspection().columns().stream()
@@ -139,7 +138,7 @@ final class ReplicationTags {
                         .filter(it -> it != SourceColumns.NONE)
                         .map(contract.fields()::get)
                         .filter(it -> contract.required(it.name()) && !it.type().nested())
-                        .filter(it -> it.masking() == null || it.masking() == Masking.PSEUDONYM)
+                        .filter(it -> !ScenarioTags.masked(contract).contains(it.name()))
                         .map(Field::name)
                         .toList();
         return key.size() == declared.size() && options.mergesByDeclaredKey() ? key : List.of();

@@ -60,19 +60,7 @@ public record ServerFailure(FailureKind kind, String code, String rejection) {
                             table,
                             "the server of %s is out of connections, memory or disk space " + code,
                             "free capacity on the server, then run again");
-            case TOO_WIDE ->
-                    SqlError.TYPE_UNFIT.at(
-                            table,
-                            "%s would exceed the server's limit on the number of columns or on the"
-                                    + " size of a row "
-                                    + code,
-                            "write fewer columns to each table with the step 'select', or write"
-                                    + " to a file");
-            case UNCHANGEABLE ->
-                    SqlError.TYPE_UNFIT.at(
-                            table,
-                            "the definition or a trigger of %s does not allow this change " + code,
-                            "write to an ordinary table, or correct the view or trigger");
+            case TOO_WIDE, UNCHANGEABLE -> unfit(table);
             case SYNTAX ->
                     SqlError.QUERY.at(
                             table,
@@ -86,6 +74,21 @@ public record ServerFailure(FailureKind kind, String code, String rejection) {
                             "the server of %s failed " + code,
                             "check the server's log, then run again");
         };
+    }
+
+    private RuninkException unfit(TableUri table) {
+        return kind == FailureKind.TOO_WIDE
+                ? SqlError.TYPE_UNFIT.at(
+                        table,
+                        "%s would exceed the server's limit on the number of columns or on the size"
+                                + " of a row "
+                                + code,
+                        "write fewer columns to each table with the step 'select', or write to a"
+                                + " file")
+                : SqlError.TYPE_UNFIT.at(
+                        table,
+                        "the definition or a trigger of %s does not allow this change " + code,
+                        "write to an ordinary table, or correct the view or trigger");
     }
 
     private static String page(TableUri table) {

@@ -49,7 +49,8 @@ record QueryPipeline(
     /** Matches what makes a SELECT use a column without naming it, or can hide that. */
     private static final Pattern UNNAMED =
             Pattern.compile(
-                    "\\*\\s*(,|from\\b|exclude\\b|replace\\b|rename\\b|i?like\\b|similar\\b|glob\\b|not\\b|$)|\\.\\s*\\*"
+                    "\\*\\s*(,|from\\b|exclude\\b|replace\\b|rename\\b|i?like\\b"
+                            + "|similar\\b|glob\\b|not\\b|$)|\\.\\s*\\*"
                             + "|#|--|/\\*|\\b(columns|natural|pivot|unpivot|summarize|table)\\b");
 
     private static final String RESULT_CONTRACT =
@@ -71,12 +72,12 @@ record QueryPipeline(
         List<Table> tables = tables(pipeline, warnings);
         List<String> names = tables.stream().map(Table::name).toList();
         boolean repeatable = tables.stream().noneMatch(it -> it.address() instanceof ProgramOutput);
-        Set<String> texts = new HashSet<>();
+        Set<String> strings = new HashSet<>();
         AdHocPipeline.Result result;
         // A value in a column that the statement does not use must not remove its row.
         do {
-            result = run(pipeline, tables, texts);
-        } while (repeatable && texts.addAll(unused(query.sql(), names, result.report().rules())));
+            result = run(pipeline, tables, strings);
+        } while (repeatable && strings.addAll(unused(query.sql(), names, result.report().rules())));
         return answer(query.sql(), result.rows(), result.report().rows().quarantined())
                 .with(warnings);
     }
@@ -156,15 +157,15 @@ record QueryPipeline(
     /**
      * Runs the statement once.
      *
-     * @param texts the columns to read as strings, in the form of {@link #key}
+     * @param strings the columns to read as strings, in the form of {@link #key}
      */
-    private AdHocPipeline.Result run(AdHocPipeline pipeline, List<Table> all, Set<String> texts) {
+    private AdHocPipeline.Result run(AdHocPipeline pipeline, List<Table> all, Set<String> strings) {
         List<AdHocPipeline.Input> inputs = new ArrayList<>();
         StringBuilder contracts = new StringBuilder();
         List<String> tables = all.stream().map(Table::name).toList();
         for (Table table : all) {
             Discovery.Proposal proposal =
-                    table.proposal().apply(it -> texts.contains(key(table.name(), it)));
+                    table.proposal().apply(it -> strings.contains(key(table.name(), it)));
             String java = proposal.java();
             contracts.append(contracts.isEmpty() ? java : java.substring(java.indexOf("\n\n") + 2));
             Map<String, List<String>> arguments = new TreeMap<>(proposal.options());

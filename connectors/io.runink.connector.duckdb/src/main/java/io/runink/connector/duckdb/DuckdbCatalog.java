@@ -31,7 +31,7 @@ final class DuckdbCatalog {
     private static final String COLUMNS =
             """
             SELECT column_name AS name, data_type AS "native-type",
-                (SELECT max(list_position(constraint_column_names, c.column_name))
+                (SELECT max(list_position(constraint_column_names, c.column_name))::VARCHAR
                 FROM duckdb_constraints() k WHERE constraint_type = 'PRIMARY KEY'
                     AND (database_name, schema_name, k.table_name)
                         = (table_catalog, table_schema, c.table_name)) AS "%s"

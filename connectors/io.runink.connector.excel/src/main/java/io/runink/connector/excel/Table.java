@@ -135,8 +135,9 @@ final class Table {
                     SourceColumns.Part.ROWS,
                     List.of(top + (above.size() == 1 ? "" : "-" + above.getLast().number())),
                     proposed
-                            ? "if the table starts earlier, specify its first cell, as in range=\"%s\""
-                                    .formatted(CellRange.reference(range.firstColumn(), top))
+                            ? "if the table starts earlier, specify its first cell, as in range=\""
+                                    + CellRange.reference(range.firstColumn(), top)
+                                    + "\""
                             : "specify the first cell of the header, such as range=\""
                                     + start
                                     + "\"");

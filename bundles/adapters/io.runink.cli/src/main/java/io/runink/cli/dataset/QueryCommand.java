@@ -72,9 +72,9 @@ public final class QueryCommand implements Callable<Integer> {
             Problem warning =
                     ServiceError.ROWS_LEFT_OUT.problem(
                             "the result omits " + skipped + " that could not be read",
-                            "generate a copy with 'runi new URI --to out/copy.parquet' and run it: it"
-                                    + " keeps such values as strings, or rejects their rows with"
-                                    + " the reason");
+                            "generate a copy with 'runi new URI --to out/copy.parquet' and run it:"
+                                    + " it keeps such values as strings, or rejects their rows"
+                                    + " with the reason");
             session.console().warn(List.of(warning));
         }
         PreviewScreen.answer(session, rows, html);

@@ -82,7 +82,7 @@ public final class ServerFailures {
                     "give it a primary key and REPLICA IDENTITY DEFAULT, or remove it from the"
                             + " publication");
         }
-        // The same SQLSTATEs also describe temporary conditions, such as a recovery.
+        // Other routines use these SQLSTATEs for temporary conditions, such as a recovery.
         if (routine.matches("CheckValidResultRel|error_view_not_updatable|rewriteTargetView")
                 && state.matches("55000|0A000|42809")) {
             return new ServerFailure(FailureKind.UNCHANGEABLE, code, "").at(address, "");
