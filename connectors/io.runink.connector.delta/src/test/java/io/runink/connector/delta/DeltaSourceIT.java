@@ -154,7 +154,9 @@ final class DeltaSourceIT {
 
     @Test
     void aPathThatIsNoUriIsExplainedWithoutItsPartition() throws IOException {
-        String table = Lake.table("""
+        String table =
+                Lake.table(
+                        """
                         write(pairs(4711).rename_columns(["id", "a b"]), partition_by=["a b"])
                         """);
         assertThatThrownBy(() -> Lake.rows(table, Lake.PAIR))

@@ -38,7 +38,7 @@ public final class NestedColumnNormalizer {
         }
     }
 
-    /** Returns whether the members of a type can only be told apart by their names in sources. */
+    /** Returns whether the members of a type must be matched by their names in sources first. */
     public static boolean needsSourceNames(DataType type) {
         return JsonNormalizer.exchangesNames(type);
     }

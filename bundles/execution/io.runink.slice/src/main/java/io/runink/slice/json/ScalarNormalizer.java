@@ -102,7 +102,7 @@ final class ScalarNormalizer {
         return text != null;
     }
 
-    /** Returns whether a text is a valid value other than the content, which was just read. */
+    /** Returns whether a string is a valid value other than the content, which was just read. */
     private boolean differs(String value, String other) {
         if (type.kind().numeric() || other.equals(value)) {
             return !other.equals(value.strip());

@@ -27,7 +27,7 @@ public final class RecordedNames {
 
     private RecordedNames() {}
 
-    /** Returns the gap of a search, with the key {@code run records}; empty if there is none. */
+    /** Returns the gap of a search, with the key {@code run records}; empty without a match. */
     public static Map<String, String> gaps(String key, Stream<RunRecord> runs) {
         if (key.length() < PersonalValues.LENGTH_MIN) {
             return Map.of();

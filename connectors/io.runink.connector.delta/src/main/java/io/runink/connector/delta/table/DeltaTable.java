@@ -269,7 +269,9 @@ public final class DeltaTable implements Closeable {
     /** The protocol requires URIs, but delta-rs does not escape the names of partition columns. */
     private RuninkException unescaped() {
         return DeltaError.DAMAGED.exception(
-                "the log of " + place + " has a path that is not a valid URI, as when delta-rs"
+                "the log of "
+                        + place
+                        + " has a path that is not a valid URI, as when delta-rs"
                         + " partitions by a column with a space in its name",
                 "rewrite the table with a partition column whose name has only letters, digits"
                         + " and underscores");
