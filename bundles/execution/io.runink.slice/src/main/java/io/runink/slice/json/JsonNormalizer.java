@@ -46,6 +46,7 @@ final class JsonNormalizer {
      * @param names the member names in UTF-8
      * @param expected the names that the input most likely has
      * @param alike the matcher for all other spellings
+     * @param folded the members' names in sources, normalized
      * @param parts the member types, or the element type of a list or map
      * @param scalar the converter for values that are not scanned further
      */
@@ -54,6 +55,7 @@ final class JsonNormalizer {
             List<byte[]> names,
             List<byte[]> expected,
             ColumnNames alike,
+            List<String> folded,
             List<Part> parts,
             ScalarNormalizer scalar) {
 
@@ -72,6 +74,7 @@ final class JsonNormalizer {
                             names,
                             source ? alike.all().stream().map(Part::utf8).toList() : names,
                             alike,
+                            alike.all().stream().map(ColumnNames::fold).toList(),
                             type.fields().stream()
                                     .map(it -> of(it.type(), MissingValues.bytes(it), formats))
                                     .toList(),
@@ -83,16 +86,30 @@ final class JsonNormalizer {
                                 List.of(),
                                 List.of(),
                                 NO_MEMBERS,
+                                List.of(),
                                 element == null
                                         ? List.of()
                                         : List.of(of(element, missing, formats)),
                                 scalar);
-                default -> new Part('\0', List.of(), List.of(), NO_MEMBERS, List.of(), scalar);
+                default ->
+                        new Part(
+                                '\0',
+                                List.of(),
+                                List.of(),
+                                NO_MEMBERS,
+                                List.of(),
+                                List.of(),
+                                scalar);
             };
         }
 
         private static byte[] utf8(String name) {
             return name.getBytes(StandardCharsets.UTF_8);
+        }
+
+        boolean isNamed(int member, String name) {
+            return ColumnNames.fold(name).equals(folded.get(member))
+                    || Arrays.equals(names.get(member), utf8(name));
         }
 
         boolean renames(int member) {
@@ -276,6 +293,10 @@ final class JsonNormalizer {
         }
         String spelled = new String(name.bytes(), 0, name.length(), StandardCharsets.UTF_8);
         int member = part.alike().find(spelled);
+        // Unlike a column, a member is not found by other spellings of its name in the contract.
+        if (member >= 0 && !part.isNamed(member, spelled)) {
+            return -1;
+        }
         return member >= 0 && exact.get(member) ? -1 : member;
     }
 

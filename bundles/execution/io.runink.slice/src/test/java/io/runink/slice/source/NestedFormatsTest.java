@@ -131,6 +131,8 @@ final class NestedFormatsTest {
                     user_id a=userId b=userID          | userID:2 userId:1 user_id:0  | b:2 a:1 user_id:0
                     user_id a=userId                   | USERID:9                     | ''
                     total=ttl                          | TTL:0                        | total:0
+                    total=ttl                          | ttl:0 Total:9                | total:0
+                    total=ttl                          | Total:9                      | ''
                     total=ttl                          | ttl:9 total:0                | total:0
                     old=id id=new_id                   | id:0 new_id:1                | old:0 id:1
                     old=id id=new_id                   | new_id:1                     | id:1
