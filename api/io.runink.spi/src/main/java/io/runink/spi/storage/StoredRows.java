@@ -57,7 +57,9 @@ public final class StoredRows implements SourceReader {
                 context.contract(),
                 below.map(it -> Partitions.below(it, name)).orElse(name),
                 context.format() instanceof Values it ? it : (_, one, other) -> one.equals(other),
-                below.isPresent(),
+                // A path that excludes nothing is a mistake, which must not end the warnings.
+                below.filter(it -> !it.contains("=") || !Partitions.below(it, name).equals(name))
+                        .isPresent(),
                 false);
     }
 

@@ -113,8 +113,14 @@ final class DirectoryColumnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"none, 1|8", "., 0|7", "in/id=0, 1|7", "/in/id=0/day=7/, 1|8", "other/id=0, 0|7"})
-    void aRemoteSourceChoosesItsDirectoriesAndGetsNoWarning(String below, String row)
+    @CsvSource({
+        "none, 1|8",
+        "., 0|7",
+        "in/id=0, 1|7",
+        "/in/id=0/day=7/, 1|8",
+        "other/id=0, 0|7 009 009"
+    })
+    void aRemoteSourceChoosesItsDirectoriesAndWarnsOnlyOfAWrongPath(String below, String row)
             throws IOException {
         Map<String, List<String>> options = Map.of("columns-below", List.of(below));
         Store store = new Store(false, 1, new ArrayList<>(), "in/id=0/day=7/p.csv", options);
