@@ -9,6 +9,7 @@ import io.runink.api.files.FileSelection;
 import io.runink.api.files.Glob;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
+import io.runink.api.scheme.ReleasedSchemes;
 import io.runink.api.scheme.Schemes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,8 @@ public final class DatasetOverlap {
 
     /**
      * Like {@link #exists}, but any name in a store of files may also be a directory, as Spark's
-     * {@code people.parquet} is. This is for labels, holds and masks, which must not miss a file.
+     * {@code people.parquet} is. Use it only where true is the safe answer, as for labels and
+     * masks.
      */
     public static boolean possible(String one, String other, Schemes schemes) {
         return exists(one, other, schemes)
@@ -67,13 +69,24 @@ public final class DatasetOverlap {
         if (!(traits.is(DatasetKind.FILES) || traits.is(DatasetKind.UNKNOWN))
                 || uri.endsWith("/")
                 || uri.endsWith("*")
-                || local(uri).filter(it -> !DatasetFiles.pattern(it)).isPresent()) {
+                || local(uri).filter(it -> !DatasetFiles.pattern(it)).isPresent()
+                || otherFormats(uri, other)) {
             return false;
         }
         // A star is usually a pattern of files. It may stand for a parameter, however, so it counts
         // as a directory that the other URI names.
         return uri.indexOf('*', uri.lastIndexOf('/')) < 0
                 || other.lastIndexOf('*', other.lastIndexOf('/')) < 0;
+    }
+
+    /** A directory such as {@code people.csv} has no files of another format. */
+    private static boolean otherFormats(String one, String other) {
+        return Stream.of(one, other)
+                        .map(it -> it.substring(it.lastIndexOf('.') + 1))
+                        .flatMap(it -> Stream.ofNullable(ReleasedSchemes.BY_EXTENSION.get(it)))
+                        .distinct()
+                        .count()
+                == 2;
     }
 
     /** Returns whether two URIs may be one table or object, or have a file in common now. */
@@ -92,7 +105,7 @@ public final class DatasetOverlap {
     public static Predicate<String> byName(String uri, Schemes schemes) {
         Path path = local(uri).orElse(null);
         if (path == null) {
-            return it -> possible(uri, it, schemes);
+            return it -> exists(uri, it, schemes);
         }
         Set<Path> names = new HashSet<>(files(path));
         DatasetFiles.of(path).forEach(names::remove);

@@ -161,6 +161,8 @@ final class SchemesTest {
         "b/*/, b/eu/a.csv, true, true",
         "b/*.parquet, b/people.parquet/*.parquet, false, true",
         "b/*.csv, b/*/*.csv, false, false",
+        "b/people.csv, b/**/*.parquet, false, false",
+        "b/people.parquet, b/*/contracts.parquet, false, true",
         "b/*, b/eu/a.csv, false, false",
         "b/people.parquet, b/*/part-*.parquet, false, true",
         "b/people.parquet, b/other.parquet/a.parquet, false, false",
@@ -194,8 +196,7 @@ final class SchemesTest {
                     assertThat(List.of(root + "??" + end, root + "*" + end))
                             .as(reader)
                             .allMatch(it -> DatasetOverlap.possible(reader, it, Schemes.RELEASED))
-                            .allMatch(it -> DatasetOverlap.shareRows(it, reader, Schemes.RELEASED))
-                            .allMatch(DatasetOverlap.byName(reader, Schemes.RELEASED));
+                            .allMatch(it -> DatasetOverlap.shareRows(it, reader, Schemes.RELEASED));
                 }
             }
         }

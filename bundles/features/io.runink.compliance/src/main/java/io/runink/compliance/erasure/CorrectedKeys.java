@@ -18,6 +18,7 @@ import io.runink.service.provenance.RowTracking;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.erasure.KeyForm;
 import io.runink.support.home.FileKind;
+import io.runink.support.run.PersonalDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,9 @@ record CorrectedKeys(
                 if (row.values().stream().anyMatch(it -> isKey(it, keys))) {
                     files.stream()
                             .filter(it ->
-                                    row.file().isEmpty() || it.path().endsWith("/" + row.file()))
+                                    row.file().isEmpty()
+                                            || PersonalDirectories.means(
+                                                    row.file(), it.path(), context.barn().id()))
                             .forEach(it ->
                                     found.add(
                                             KeySearch.position(

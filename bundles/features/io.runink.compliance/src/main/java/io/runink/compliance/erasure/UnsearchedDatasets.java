@@ -5,6 +5,8 @@ import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.origin.InputFile;
+import io.runink.api.origin.RowIndex;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.RecordedNames;
 import io.runink.compliance.pipeline.LegalHolds;
@@ -14,10 +16,14 @@ import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.home.FileKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Completes the gaps of a search.
@@ -76,7 +82,19 @@ record UnsearchedDatasets(
     /** Returns the gap for run records that have the key. It reads the whole history. */
     static Map<String, String> inRecords(ServiceContext context, SubjectKey key, String herd) {
         RunFilter runs = RunFilter.ALL.where(it -> herd.isEmpty() || it.herd().equals(herd));
-        return RecordedNames.gaps(key.value(), new PastRuns(context).select(runs));
+        return RecordedNames.gaps(
+                key.value(), new PastRuns(context).select(runs), it -> indexed(context, it));
+    }
+
+    private static Stream<String> indexed(ServiceContext context, String run) {
+        try {
+            context.files().fetch(FileKind.ROWS, run);
+            return RowIndex.read(context.kernel().home(), run).stream()
+                    .flatMap(it -> it.inputs().stream())
+                    .map(InputFile::path);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the row index of run '" + run + "' is unreadable", e);
+        }
     }
 
     private void addCondition(PipelineRun by, Node node, LegalHolds holds) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,10 +26,18 @@ public final class RecordedNames {
 
     private static final Pattern QUOTED = Pattern.compile("'[^']*'");
 
+    /** The value of a directory in a URI, whose host and port are no names of files. */
+    private static final Pattern VALUE = Pattern.compile("=[^/]*");
+
     private RecordedNames() {}
 
-    /** Returns the gap of a search, with the key {@code run records}; empty without a match. */
-    public static Map<String, String> gaps(String key, Stream<RunRecord> runs) {
+    /**
+     * Returns the gap of a search, with the key {@code run records}; empty without a match.
+     *
+     * @param indexed returns the real paths in a run's row index, whose values its report hides
+     */
+    public static Map<String, String> gaps(
+            String key, Stream<RunRecord> runs, Function<String, Stream<String>> indexed) {
         if (key.length() < PersonalValues.LENGTH_MIN) {
             return Map.of();
         }
@@ -37,7 +46,7 @@ public final class RecordedNames {
                         "(?iu)(?<![\\p{L}\\p{N}])" + Pattern.quote(key) + "(?![\\p{L}\\p{N}])");
         List<String> found =
                 runs.filter(run ->
-                                names(run)
+                                names(run, indexed)
                                         .flatMap(it -> Stream.of(it, decoded(it)))
                                         .anyMatch(word.asPredicate()))
                         .map(RunRecord::run)
@@ -55,7 +64,7 @@ public final class RecordedNames {
                                 found.size() == 1 ? "" : " (and " + (found.size() - 1) + " more)"));
     }
 
-    private static Stream<String> names(RunRecord run) {
+    private static Stream<String> names(RunRecord run, Function<String, Stream<String>> indexed) {
         RunReport report = run.report();
         if (report == null) {
             return Stream.empty();
@@ -68,16 +77,24 @@ public final class RecordedNames {
                         .filter(it -> it.code().startsWith(AREA))
                         .map(Problem::message)
                         .flatMap(it -> QUOTED.matcher(it).results().map(MatchResult::group));
-        return Stream.concat(report.inputs().stream().flatMap(RecordedNames::names), quoted)
+        List<String> names = report.inputs().stream().flatMap(RecordedNames::names).toList();
+        boolean hidden = names.stream().anyMatch(it -> it.contains("=***"));
+        return Stream.of(
+                        names.stream(),
+                        quoted,
+                        hidden ? indexed.apply(run.run()) : Stream.<String>empty())
+                .flatMap(it -> it)
                 .map(it -> it.replace(workspace + "/", "/"));
     }
 
     private static Stream<String> names(RunReport.Input input) {
-        return Stream.concat(
-                input.files().stream().map(RunReport.InputFile::name),
-                Optional.ofNullable(input.unread()).stream()
-                        .flatMap(it -> it.files().stream())
-                        .map(UnreadFile::name));
+        return Stream.of(
+                        VALUE.matcher(input.uri()).results().map(MatchResult::group),
+                        input.files().stream().map(RunReport.InputFile::name),
+                        Optional.ofNullable(input.unread()).stream()
+                                .flatMap(it -> it.files().stream())
+                                .map(UnreadFile::name))
+                .flatMap(it -> it);
     }
 
     /** Decodes the percent escapes in a path, such as those of a partition's value. */

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -88,7 +89,7 @@ public final class LegalHolds {
         for (PipelineRun by : holds.isEmpty() ? List.<PipelineRun>of() : runs) {
             for (Node end : by.ends().toList()) {
                 rewritable(by, end)
-                        .filter(it -> !reason(by, end, it).isEmpty())
+                        .filter(it -> exempt(by, end, it))
                         .forEach(it -> names.add(it.uri()));
             }
         }
@@ -125,7 +126,7 @@ public final class LegalHolds {
             DatasetName dataset = by.dataset(context, sink);
             if ((!dataset.local() || (!sink.appends() && mayExist(dataset)))
                     && ColumnLabels.of(by.dag()).held(sink).isEmpty()
-                    && !reason(by, sink, dataset).isEmpty()) {
+                    && exempt(by, sink, dataset)) {
                 names.add(dataset.uri());
             }
         }
@@ -178,18 +179,39 @@ public final class LegalHolds {
      * @param place the file that has the rows, or the node's external dataset
      */
     public String reason(PipelineRun by, Node node, DatasetName place) {
+        // Deleting is irreversible, so a table is held under every spelling that may be its name.
+        return reason(
+                by,
+                node,
+                place,
+                (one, other) -> DatasetOverlap.shareRows(one, other, by.schemes(context)));
+    }
+
+    /** A held output keeps erased persons, so a file is not taken for a directory here. */
+    private boolean exempt(PipelineRun by, Node node, DatasetName place) {
+        return !reason(
+                        by,
+                        node,
+                        place,
+                        (one, other) ->
+                                one.equals(other)
+                                        || DatasetOverlap.exists(one, other, by.schemes(context)))
+                .isEmpty();
+    }
+
+    private String reason(
+            PipelineRun by, Node node, DatasetName place, BiPredicate<String, String> same) {
         String uri = by.absolute(context, node);
         boolean identified = DatasetLabel.identified(node, uri);
         String own = ColumnLabels.of(by.dag()).held(node);
         if (!identified || (node instanceof Node.Sink && !own.isEmpty())) {
             return own;
         }
-        // Deleting is irreversible, so a table is held under every spelling that may be its name.
         return holds.stream()
                 .filter(it ->
                         place.local()
                                 ? it.files().test(Path.of(place.name()))
-                                : DatasetOverlap.shareRows(it.uri(), uri, by.schemes(context)))
+                                : same.test(it.uri(), uri))
                 .map(Hold::reason)
                 .findFirst()
                 .orElse(place.local() ? own : "");

@@ -36,8 +36,24 @@ final class RecordedNamesTest {
                 List.of(
                         run(new RunReport.Input("in", "", read, 0, ""), List.of()),
                         run(none.skipping(new UnreadFiles(unread, 0)), List.of()),
+                        run(
+                                new RunReport.Input(
+                                        "in",
+                                        "csv:///a=" + name.replace("name=", ""),
+                                        List.of(),
+                                        0,
+                                        ""),
+                                List.of()),
+                        run(
+                                new RunReport.Input(
+                                        "in",
+                                        "",
+                                        List.of(new RunReport.InputFile("a=***/b", 0, "")),
+                                        0,
+                                        ""),
+                                List.of()),
                         run(none, List.of(warning)))) {
-            assertThat(RecordedNames.gaps(key, Stream.of(run)))
+            assertThat(RecordedNames.gaps(key, Stream.of(run), _ -> Stream.of("/in/" + name)))
                     .hasSize(found ? 1 : 0)
                     .allSatisfy((_, why) -> assertThat(why).contains("'r1'").doesNotContain(key));
         }

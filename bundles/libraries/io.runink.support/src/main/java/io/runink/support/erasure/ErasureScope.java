@@ -123,7 +123,7 @@ public record ErasureScope(
         return !labels.held(node).isEmpty()
                 && (holders.contains(ANY_HOLDER)
                         || holders.stream()
-                                .anyMatch(it -> DatasetOverlap.possible(it, output, schemes))
+                                .anyMatch(it -> DatasetOverlap.exists(it, output, schemes))
                         || labels.flow().upstream(node).stream()
                                 .filter(Node.Source.class::isInstance)
                                 .map(uri)
