@@ -56,6 +56,8 @@ final class GcsClientTest {
             String body =
                     path.equals("/token") ? "{\"access_token\":\"t\",\"expires_in\":3600}" : "{}";
             exchange.getResponseHeaders().set("Content-Type", "application/json");
+            // A copy is not repeated after a broken connection, so none may be reused here.
+            exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(statuses.remove(), body.length());
             exchange.getResponseBody().write(body.getBytes(UTF_8));
         }
