@@ -60,8 +60,14 @@ public final class DatasetOverlap {
      */
     public static boolean possible(String one, String other, Schemes schemes) {
         return exists(one, other, schemes)
-                || (mayBeDirectory(one, other, schemes) && exists(one + "/*", other, schemes))
-                || (mayBeDirectory(other, one, schemes) && exists(one, other + "/*", schemes));
+                || (mayBeDirectory(one, other, schemes) && exists(asDirectory(one), other, schemes))
+                || (mayBeDirectory(other, one, schemes)
+                        && exists(one, asDirectory(other), schemes));
+    }
+
+    /** A local path loses a final slash. In a remote name, a star could also match tables. */
+    private static String asDirectory(String uri) {
+        return uri + (local(uri).isPresent() ? "/*" : "/");
     }
 
     private static boolean mayBeDirectory(String uri, String other, Schemes schemes) {

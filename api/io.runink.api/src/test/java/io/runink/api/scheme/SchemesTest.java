@@ -203,6 +203,13 @@ final class SchemesTest {
     }
 
     @Test
+    void differentTablesWithoutTraitsDoNotPossiblyOverlap() {
+        String schema = "acme" + SERVER + "shop.";
+
+        assertThat(DatasetOverlap.possible(schema + "a", schema + "b", Schemes.RELEASED)).isFalse();
+    }
+
+    @Test
     void aLocalPatternMayMatchADirectoryWithAnExtension() {
         String days = "parquet:///absent/??/people.parquet";
         String parts = "parquet:///absent/*/people.parquet/*.parquet";
