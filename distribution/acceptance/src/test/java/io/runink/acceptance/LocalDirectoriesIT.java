@@ -72,7 +72,7 @@ final class LocalDirectoriesIT {
 
         scenario(TEAMS.replace("**/*.csv", ""), OUT);
         assertThat(herd.run("run", "--scenario", "a.dsl").err())
-                .contains("RNK-CONTROL-003", "(directory: 2, marker: 1)", "append '/**'")
+                .contains("RNK-CONTROL-003", "(directory: 2, marker: 1)", "with '/**'")
                 .doesNotContain("dept=a");
 
         scenario(TEAMS, "@sink(\"csv://lake/a/out.csv\")");
