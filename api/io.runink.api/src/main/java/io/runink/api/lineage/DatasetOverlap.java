@@ -55,7 +55,7 @@ public final class DatasetOverlap {
 
     /**
      * Like {@link #exists}, but any name in a store of files may also be a directory, as Spark's
-     * {@code people.parquet} is. Use it only where true is the safe answer, as for labels and
+     * {@code people.parquet} is. Use it only where true is the safe result, as for labels and
      * masks.
      */
     public static boolean possible(String one, String other, Schemes schemes) {
