@@ -1,5 +1,8 @@
 package io.runink.api.dag;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -23,7 +26,12 @@ public record DagArchive(Dag dag, String digest, Path jar) {
 
     /** Returns a copy whose placeholders are filled for one partition. */
     public DagArchive filled(PartitionKey partition) {
-        return new DagArchive(Placeholders.fill(dag, partition), digest, jar);
+        return filled(partition, ZoneOffset.UTC);
+    }
+
+    /** Like {@link #filled(PartitionKey)}, for a partition of a time zone. */
+    public DagArchive filled(PartitionKey partition, ZoneId zone) {
+        return new DagArchive(Placeholders.fill(dag, partition, zone), digest, jar);
     }
 
     /** Returns a copy for a subset of the rows; see {@link Dag#ofSomeRows}. */

@@ -1,5 +1,11 @@
 package io.runink.api.dag;
 
+import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.ZoneId;
+import java.time.zone.ZoneRules;
+
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -37,6 +43,9 @@ public record PartitionKey(String text) {
     private static final int MONTH_CHARS = 7;
     private static final int DAY_CHARS = 10;
     private static final int HOUR_CHARS = 13;
+
+    /** The largest offset of a placeholder, with room for the partitions that it skips. */
+    private static final int REACH = 1_001;
 
     public PartitionKey {
         Objects.requireNonNull(text, "text is null");
@@ -91,7 +100,57 @@ public record PartitionKey(String text) {
         return start(text).orElseThrow();
     }
 
-    /** Returns the partition at an offset from this one, which may be negative. */
+    /** Returns the instant at which the partition begins in a zone. */
+    public Instant start(ZoneId zone) {
+        LocalDateTime start = start();
+        ZoneOffsetTransition change = zone.getRules().getTransition(start);
+        return change != null && change.isGap()
+                ? change.getInstant()
+                : start.atZone(zone).toInstant();
+    }
+
+    /** Returns false if the clocks of a zone skip the whole partition. */
+    public boolean existsIn(ZoneId zone) {
+        return start(zone).isBefore(plus(1).start(zone));
+    }
+
+    /** Returns whether a placeholder may have another value in a zone than in UTC. */
+    public boolean dependsOn(ZoneId zone) {
+        ZoneRules rules = zone.getRules();
+        if (rules.isFixedOffset() || unit() == ChronoUnit.MONTHS) {
+            return false;
+        }
+        LocalDateTime start = start();
+        Instant end = start.plus(REACH, unit()).toInstant(ZoneOffset.UTC);
+        ZoneOffsetTransition next =
+                rules.nextTransition(start.minus(REACH, unit()).toInstant(ZoneOffset.UTC));
+        while (next != null && next.getInstant().isBefore(end)) {
+            if (next.getDuration().compareTo(unit().getDuration()) >= 0) {
+                return true;
+            }
+            next = rules.nextTransition(next.getInstant());
+        }
+        return false;
+    }
+
+    /**
+     * Returns the partition at an offset in a zone. An hour that the clocks skip is not counted,
+     * and one that they repeat is counted once.
+     */
+    public PartitionKey plus(long count, ZoneId zone) {
+        if (zone.getRules().isFixedOffset()) {
+            return plus(count);
+        }
+        PartitionKey key = this;
+        long left = Math.abs(count);
+        while (left > 0) {
+            key = key.plus(Long.signum(count));
+            left -= key.existsIn(zone) ? 1 : 0;
+        }
+        return key;
+    }
+
+    /** Returns the key at an offset, which may be negative, regardless of clock changes. */
     public PartitionKey plus(long count) {
         return of(unit(), start().plus(count, unit()));
     }
@@ -111,18 +170,23 @@ public record PartitionKey(String text) {
      * does not determine a day.
      */
     public String fill(String written) {
-        return PLACEHOLDER
-                .matcher(written)
-                .replaceAll(found -> Matcher.quoteReplacement(filled(found)));
+        return fill(written, ZoneOffset.UTC);
     }
 
-    private String filled(MatchResult found) {
+    /** Like {@link #fill(String)}, with the offsets of {@link #plus(long, ZoneId)}. */
+    public String fill(String written, ZoneId zone) {
+        return PLACEHOLDER
+                .matcher(written)
+                .replaceAll(found -> Matcher.quoteReplacement(filled(found, zone)));
+    }
+
+    private String filled(MatchResult found, ZoneId zone) {
         ChronoUnit wanted = ChronoUnit.valueOf(found.group(1).toUpperCase(Locale.ROOT) + "S");
         if (wanted.compareTo(unit()) < 0) {
             return found.group();
         }
         String distance = found.group(2);
-        return first(wanted).plus(distance == null ? 0 : Integer.parseInt(distance)).text();
+        return first(wanted).plus(distance == null ? 0 : Integer.parseInt(distance), zone).text();
     }
 
     /** Returns the placeholders in a string, as written. */
@@ -137,7 +201,7 @@ public record PartitionKey(String text) {
     public static String pattern(String written) {
         return PLACEHOLDER
                 .matcher(written)
-                .replaceAll(it -> SAMPLE.filled(it).replaceAll("[0-9]", "?"));
+                .replaceAll(it -> SAMPLE.filled(it, ZoneOffset.UTC).replaceAll("[0-9]", "?"));
     }
 
     /** Replaces each placeholder with {@code *}, so that a path matches all partitions. */

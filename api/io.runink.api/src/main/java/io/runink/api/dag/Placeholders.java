@@ -1,5 +1,8 @@
 package io.runink.api.dag;
 
+import java.time.ZoneOffset;
+import java.time.ZoneId;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,17 +33,23 @@ public final class Placeholders {
 
     /** Returns a copy of a pipeline with its placeholders filled for one partition. */
     public static Dag fill(Dag dag, PartitionKey partition) {
+        return fill(dag, partition, ZoneOffset.UTC);
+    }
+
+    /** Like {@link #fill(Dag, PartitionKey)}, for a partition of a time zone. */
+    public static Dag fill(Dag dag, PartitionKey partition, ZoneId zone) {
+        UnaryOperator<String> text = it -> partition.fill(it, zone);
         SortedMap<String, String> labels = new TreeMap<>(dag.labels());
         labels.put(LABEL, partition.text());
         return dag.with(
                 labels,
-                dag.nodes().stream().map(node -> mapped(node, partition::fill)).toList(),
-                dag.edges().stream().map(edge -> filled(edge, partition)).toList());
+                dag.nodes().stream().map(node -> mapped(node, text)).toList(),
+                dag.edges().stream().map(edge -> filled(edge, text)).toList());
     }
 
-    private static Edge filled(Edge edge, PartitionKey partition) {
+    private static Edge filled(Edge edge, UnaryOperator<String> text) {
         return new Edge(
-                edge.from(), edge.to(), edge.kind(), edge.contract(), partition.fill(edge.when()));
+                edge.from(), edge.to(), edge.kind(), edge.contract(), text.apply(edge.when()));
     }
 
     /**
@@ -92,7 +101,7 @@ public final class Placeholders {
     }
 
     /** Returns a node's strings that may contain placeholders, except its URI. */
-    private static List<String> besideUri(Node node) {
+    public static List<String> besideUri(Node node) {
         List<String> found = new ArrayList<>();
         Node _ =
                 mapped(

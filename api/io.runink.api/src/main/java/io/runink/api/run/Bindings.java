@@ -1,5 +1,8 @@
 package io.runink.api.run;
 
+import java.time.ZoneOffset;
+import java.time.ZoneId;
+
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
@@ -28,12 +31,14 @@ import java.util.function.Predicate;
  * @param connections the connections that the DAG or the replacement URIs refer to, by name
  * @param parameters the values of all parameters of the DAG, by name
  * @param replaced the replacement URIs by node, which may refer to connections
+ * @param zone the time zone of the partition; empty unless it can affect a placeholder
  */
 public record Bindings(
         String partition,
         SortedMap<String, Connection> connections,
         SortedMap<String, String> parameters,
-        SortedMap<String, String> replaced) {
+        SortedMap<String, String> replaced,
+        String zone) {
 
     /** The prefix of the labels that record, after it, the connection of each bound node. */
     public static final String CONNECTION_LABEL = "connection:";
@@ -46,6 +51,23 @@ public record Bindings(
         connections = Collections.unmodifiableSortedMap(new TreeMap<>(connections));
         parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
         replaced = Collections.unmodifiableSortedMap(new TreeMap<>(replaced));
+        // Bindings with the same effect must be equal.
+        if (zone == null || zone.isEmpty() || !dependsOn(partition, ZoneId.of(zone))) {
+            zone = "";
+        }
+    }
+
+    /** Creates bindings whose partition is in UTC. */
+    public Bindings(
+            String partition,
+            SortedMap<String, Connection> connections,
+            SortedMap<String, String> parameters,
+            SortedMap<String, String> replaced) {
+        this(partition, connections, parameters, replaced, "");
+    }
+
+    private static boolean dependsOn(String partition, ZoneId zone) {
+        return PartitionKey.parse(partition).filter(it -> it.dependsOn(zone)).isPresent();
     }
 
     /** Returns the bindings that a stored run recorded. */
@@ -57,19 +79,22 @@ public record Bindings(
                         origin.partition(),
                         origin.connections(),
                         origin.parameters(),
-                        merged(origin.inputs(), origin.outputs()));
+                        merged(origin.inputs(), origin.outputs()),
+                        origin.again().getOrDefault(RunOrigin.ZONE, ""));
     }
 
     /** Returns the bindings of an assignment. */
     public static Bindings of(Assignment assignment) {
         Assignment.Bound bound = assignment.bound();
+        String zone = assignment.again().getOrDefault(RunOrigin.ZONE, "UTC");
         return bound == null
-                ? NONE.partitioned(assignment.partition())
+                ? NONE.partitioned(assignment.partition(), ZoneId.of(zone))
                 : new Bindings(
                         assignment.partition(),
                         bound.connections(),
                         bound.parameters(),
-                        bound.replaced());
+                        bound.replaced(),
+                        zone);
     }
 
     /**
@@ -146,7 +171,21 @@ public record Bindings(
 
     /** Returns a copy for a partition. */
     public Bindings partitioned(String part) {
-        return new Bindings(part, connections, parameters, replaced);
+        return new Bindings(part, connections, parameters, replaced, zone);
+    }
+
+    /** Returns a copy for a partition of a time zone. */
+    public Bindings partitioned(String part, ZoneId in) {
+        return new Bindings(part, connections, parameters, replaced, in.getId());
+    }
+
+    /** Fills the placeholders of the partition in a text. */
+    public String fill(String text) {
+        return PartitionKey.parse(partition).map(it -> it.fill(text, zoneId())).orElse(text);
+    }
+
+    private ZoneId zoneId() {
+        return zone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zone);
     }
 
     /** Returns the DAG that a run executes, given the DAG in its jar. */
@@ -156,9 +195,9 @@ public record Bindings(
 
     /** Returns the replacement URIs by node, with the partition and the connections' addresses. */
     public SortedMap<String, String> replacements() {
-        Optional<PartitionKey> key = PartitionKey.parse(partition);
+
         SortedMap<String, String> uris = new TreeMap<>(replaced);
-        uris.replaceAll((_, uri) -> expand(key.map(it -> it.fill(uri)).orElse(uri), connections));
+        uris.replaceAll((_, uri) -> expand(fill(uri), connections));
         return uris;
     }
 
@@ -168,7 +207,7 @@ public record Bindings(
         // Parameters come last, so that braces in their values are never interpreted.
         return ParameterBinding.bind(
                 PartitionKey.parse(partition)
-                        .map(it -> Placeholders.fill(connected, it))
+                        .map(it -> Placeholders.fill(connected, it, zoneId()))
                         .orElse(connected),
                 parameters);
     }

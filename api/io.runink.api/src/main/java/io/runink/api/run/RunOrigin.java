@@ -1,5 +1,7 @@
 package io.runink.api.run;
 
+import java.time.ZoneId;
+
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.RowReplay;
@@ -53,6 +55,9 @@ public record RunOrigin(
      * another does the same work. It is not stored, so retries do not inherit it.
      */
     public static final String EXCLUSIVE = "/exclusive";
+
+    /** The reserved entry of {@code again} with the time zone of the partition. */
+    public static final String ZONE = "/zone";
 
     public RunOrigin {
         Objects.requireNonNull(deployment, "deployment is null");
@@ -231,5 +236,10 @@ public record RunOrigin(
                 again,
                 access,
                 null);
+    }
+
+    /** Returns the time zone of the partition; UTC in records of earlier versions. */
+    public ZoneId zone() {
+        return ZoneId.of(again.getOrDefault(ZONE, "UTC"));
     }
 }

@@ -1,5 +1,8 @@
 package io.runink.api.run;
 
+import io.runink.api.dag.Proposal;
+import java.time.ZoneId;
+
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
@@ -292,6 +295,20 @@ public record RunRequest(
     /** Returns a copy for a partition. */
     public RunRequest partitioned(String part) {
         return toBuilder().partition(part).build();
+    }
+
+    /** Returns a copy whose partition is in a time zone. */
+    public RunRequest inZone(ZoneId zone) {
+        SortedMap<String, String> entries = new TreeMap<>(again);
+        entries.put(RunOrigin.ZONE, zone.getId());
+        return rereading(entries);
+    }
+
+    /** Returns the time zone of the partition. The default is that of the scenario's trigger. */
+    public ZoneId zone() {
+        Proposal proposal = archive.dag().proposal();
+        return ZoneId.of(
+                again.getOrDefault(RunOrigin.ZONE, proposal == null ? "UTC" : proposal.zone()));
     }
 
     /** Describes an unfilled placeholder and its node; empty if there is none. */

@@ -116,7 +116,7 @@ record PlannedRun(
                 new TreeMap<>(request.inputs()),
                 new TreeMap<>(request.outputs()),
                 request.isolation(),
-                RunAttributes.of(request).withCause(cause).entries(),
+                RunAttributes.of(request).withZoneOf(request).withCause(cause).entries(),
                 request.access(),
                 replay == null ? null : replay.brief(),
                 request.engine(),
@@ -143,7 +143,7 @@ record PlannedRun(
                 .resolved(uris(placed.run()), request.workspace().toAbsolutePath().toString())
                 .recorded(recordings == null ? "" : recordings.toString())
                 .accessible(request.access())
-                .rereading(RunAttributes.of(request).forAssignment().entries())
+                .rereading(RunAttributes.of(request).withZoneOf(request).forAssignment().entries())
                 .partitioned(request.partition())
                 .replaying(request.replay())
                 .binding(bound());

@@ -84,7 +84,9 @@ final class RunPlanner {
      * @param who the caller; null for the platform itself
      * @param barn the Barn, which is awaited only after slices have begun to start
      */
-    PlannedRun plan(RunRequest asked, @Nullable Principal who, Supplier<Barn> barn) {
+    PlannedRun plan(RunRequest given, @Nullable Principal who, Supplier<Barn> barn) {
+        RunRequest asked =
+                PartitionFiller.zoned(given, barn, () -> herd(given, who, barn.get()).name());
         Herd early = RequestBinder.needsHerd(asked) ? herd(asked, who, barn.get()) : null;
         RunRequest request =
                 early == null ? PartitionFiller.fill(asked) : RequestBinder.bind(asked, early);
@@ -105,7 +107,8 @@ final class RunPlanner {
     /** Like {@link #plan}, but starts no slice, stores no DAG, and tolerates missing inputs. */
     Runs.Resolved resolve(RunRequest asked, @Nullable Principal who, Barn store) {
         Herd herd = herd(asked, who, store);
-        RunRequest request = RequestBinder.bind(asked, herd);
+        RunRequest request =
+                RequestBinder.bind(PartitionFiller.zoned(asked, () -> store, herd::name), herd);
         SortedMap<String, String> uris = DatasetResolver.resolve(request, plugins(), false);
         PlannedRun _ = plan(request, uris, herd, store);
         Dag dag = request.archive().dag();
@@ -159,7 +162,8 @@ final class RunPlanner {
 
     /** Plans a request in a herd that need not be stored yet. Has no side effects. */
     PlannedRun later(RunRequest asked, Herd herd, Barn barn, boolean due) {
-        RunRequest request = RequestBinder.bind(asked, herd);
+        RunRequest request =
+                RequestBinder.bind(PartitionFiller.zoned(asked, () -> barn, herd::name), herd);
         SortedMap<String, String> uris = DatasetResolver.resolve(request, services.plugins(), due);
         OverwriteCheck.check(request, uris, services.plugins());
         return plan(request, uris, herd, barn);

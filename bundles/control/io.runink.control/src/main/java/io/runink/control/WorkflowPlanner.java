@@ -23,6 +23,7 @@ import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowAdmission;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowRules;
+import io.runink.control.partition.PartitionFiller;
 import io.runink.control.workflow.ReadyScenarios;
 import io.runink.support.run.Contact;
 import io.runink.support.run.RunAttributes;
@@ -109,7 +110,7 @@ record WorkflowPlanner(
                                     && !request.parameters().containsKey(it));
             members.add(new Workflow.Member(member.step(), member.dag(), values));
         }
-        RunRequest first = requests.getFirst();
+        RunRequest first = PartitionFiller.zoned(requests.getFirst(), () -> store, herd::name);
         RunOrigin origin =
                 new RunOrigin(
                         first.deployment(),
@@ -119,7 +120,7 @@ record WorkflowPlanner(
                         new TreeMap<>(),
                         new TreeMap<>(),
                         first.isolation(),
-                        RunAttributes.of(first).withCause(cause).entries(),
+                        RunAttributes.of(first).withZoneOf(first).withCause(cause).entries(),
                         first.access(),
                         null,
                         first.engine());
@@ -259,6 +260,7 @@ record WorkflowPlanner(
                 .engine(origin.engine())
                 .parameters(values)
                 .task(workflow.taskKey(part))
-                .build();
+                .build()
+                .inZone(origin.zone());
     }
 }

@@ -157,7 +157,8 @@ final class Inventory {
                 of.deployment(),
                 of.dag(),
                 of.workspace(),
-                new Bindings(old.partition(), connections, old.parameters(), old.replaced()),
+                new Bindings(
+                        old.partition(), connections, old.parameters(), old.replaced(), old.zone()),
                 false);
     }
 

@@ -1,5 +1,7 @@
 package io.runink.json;
 
+import io.runink.api.run.Bindings;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
@@ -96,6 +98,7 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                             Set.of("engine", "project", "parameters", "workflow")),
                     Map.entry(Automation.class, Set.of("projects", "tasks", "workflows")),
                     Map.entry(Backfill.class, Set.of("user")),
+                    Map.entry(Bindings.class, Set.of("zone")),
                     Map.entry(News.Call.class, Set.of("user")),
                     Map.entry(BarnRecord.HookCalled.class, Set.of("user")),
                     Map.entry(RunPolicy.class, Set.of("step")),

@@ -63,7 +63,7 @@ public final class RequestBinder {
         Dag dag = archive.dag();
         Bindings bindings =
                 Bindings.of(herd, dag, request.parameters(), filled.inputs(), filled.outputs())
-                        .partitioned(request.partition());
+                        .partitioned(request.partition(), request.zone());
         List<Problem> problems =
                 new ArrayList<>(
                         (request.dryRun() ? withoutOutputs(bindings, dag) : bindings)

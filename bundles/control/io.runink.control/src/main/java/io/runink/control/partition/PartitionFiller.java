@@ -1,5 +1,13 @@
 package io.runink.control.partition;
 
+import java.util.function.Supplier;
+import io.runink.api.barn.Barn;
+import java.util.function.UnaryOperator;
+import io.runink.support.run.RunAttributes;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Deployed;
+import java.time.ZoneId;
+
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.run.RunRequest;
@@ -15,6 +23,28 @@ public final class PartitionFiller {
             "'--partition 2027-03-28' (hour: 2027-03-28T06, month: 2027-03)";
 
     private PartitionFiller() {}
+
+    /**
+     * Returns a request in the time zone of its deployment, unless it specifies a zone.
+     *
+     * @param barn the Barn, which is awaited only for a partition
+     */
+    public static RunRequest zoned(RunRequest request, Supplier<Barn> barn, Supplier<String> herd) {
+        if (request.partition().isEmpty()
+                || request.deployment().isEmpty()
+                || RunAttributes.of(request).hasZone()) {
+            return request;
+        }
+        Deployed deployed =
+                barn.get()
+                        .image()
+                        .automation()
+                        .deployments()
+                        .get(Deployment.key(herd.get(), request.deployment()));
+        return deployed == null
+                ? request
+                : request.inZone(ZoneId.of(deployed.deployment().trigger().zone()));
+    }
 
     /**
      * Returns the request with its partition substituted into URIs and conditions.
@@ -48,14 +78,16 @@ public final class PartitionFiller {
     }
 
     private static RunRequest filled(RunRequest request, PartitionKey partition) {
-        DagArchive archive = request.archive().filled(partition);
+        DagArchive archive = request.archive().filled(partition, request.zone());
+        UnaryOperator<String> fill = it -> partition.fill(it, request.zone());
         return request.filled(
-                archive, filled(request.inputs(), partition), filled(request.outputs(), partition));
+                archive, filled(request.inputs(), fill), filled(request.outputs(), fill));
     }
 
-    private static Map<String, String> filled(Map<String, String> uris, PartitionKey partition) {
+    private static Map<String, String> filled(
+            Map<String, String> uris, UnaryOperator<String> fill) {
         Map<String, String> filled = new TreeMap<>(uris);
-        filled.replaceAll((_, uri) -> partition.fill(uri));
+        filled.replaceAll((_, uri) -> fill.apply(uri));
         return filled;
     }
 }

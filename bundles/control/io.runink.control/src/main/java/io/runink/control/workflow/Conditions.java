@@ -109,7 +109,7 @@ final class Conditions {
             Need need, Workflow workflow, Workflow.Member member, List<Parameter> declared) {
         String text =
                 PartitionKey.parse(workflow.launch().origin().partition())
-                        .map(it -> it.fill(need.when()))
+                        .map(it -> it.fill(need.when(), workflow.launch().origin().zone()))
                         .orElse(need.when());
         if (!PartitionKey.placeholders(text).isEmpty()) {
             throw undecided(need, "its placeholder needs a partition");

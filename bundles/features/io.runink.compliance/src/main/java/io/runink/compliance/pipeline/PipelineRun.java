@@ -167,8 +167,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
 
     /** Returns the URI of a source or sink in this run. */
     public String uri(Node node) {
-        String template = template(node);
-        return PartitionKey.parse(run.partition()).map(it -> it.fill(template)).orElse(template);
+        return Bindings.of(run).fill(template(node));
     }
 
     /** Returns the URI for all partitions: a pattern if each has its own file. */

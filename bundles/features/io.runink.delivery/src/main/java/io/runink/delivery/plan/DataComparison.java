@@ -1,5 +1,7 @@
 package io.runink.delivery.plan;
 
+import java.time.ZoneId;
+
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Node;
@@ -198,6 +200,7 @@ record DataComparison(ProjectState state, Target target, Findings findings) {
                         .build();
         return request.openPlaceholder().isPresent()
                 ? request.partitioned(lastPartition(deployed))
+                        .inZone(ZoneId.of(deployed.trigger().zone()))
                 : request;
     }
 

@@ -85,7 +85,7 @@ public final class ScenarioVerifier {
                                 request.parameters(),
                                 request.inputs(),
                                 request.outputs())
-                        .partitioned(request.partition())
+                        .partitioned(request.partition(), request.zone())
                         .effective(dag);
         this.dags = new ComparedDags(dag, context.plugins());
         this.hidden = PersonalColumns.hidden(List.of(dag));

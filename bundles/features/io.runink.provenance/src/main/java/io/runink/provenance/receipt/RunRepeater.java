@@ -74,6 +74,7 @@ public record RunRepeater(ServiceContext context, Supplier<PluginAdmin> pluginAd
                                     null)
                                     .rereading(RunAttributes.of(origin).entries())
                                     .partitioned(origin.partition())
+                                    .inZone(origin.zone())
                                     .inPlaceOf("", run.run())
                                     .toBuilder()
                                     .boundAs(run)

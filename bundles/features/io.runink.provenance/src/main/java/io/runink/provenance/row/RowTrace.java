@@ -110,6 +110,7 @@ record RowTrace(
                         Path.of(origin.workspace()))
                         .rereading(RunAttributes.of(origin).entries())
                         .partitioned(origin.partition())
+                        .inZone(origin.zone())
                         .toBuilder()
                         // The URI of --input may refer to a connection, whose address may
                         // have changed.

@@ -1,5 +1,7 @@
 package io.runink.quarantine.replay;
 
+import java.time.ZoneOffset;
+
 import io.runink.api.access.Principal;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
@@ -140,7 +142,8 @@ public final class ReplayPlan {
                             declared,
                             Parameters.declared(declared, recorded.parameters()),
                             herd == null ? Map.of() : herd.parameters()),
-                    recorded.replaced());
+                    recorded.replaced(),
+                    recorded.zone());
         } catch (RuninkException e) {
             throw new RuninkException(e.problems().stream().map(this::withoutSet).toList());
         }
@@ -330,6 +333,7 @@ public final class ReplayPlan {
                 .access(origin == null ? context.caller().access() : origin.access())
                 .build()
                 .partitioned(run.run().partition())
+                .inZone(origin == null ? ZoneOffset.UTC : origin.zone())
                 .replaying(
                         new RowReplay(
                                 run.run().herd(),

@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import java.time.ZoneId;
+
 import io.runink.api.barn.Automation;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.PartitionKey;
@@ -66,7 +68,8 @@ record DeployedJobs(
                         definition(
                                 member,
                                 Bindings.of(herd, dag, values, member.inputs(), member.outputs())
-                                        .partitioned(partition));
+                                        .partitioned(
+                                                partition, ZoneId.of(member.trigger().zone())));
                 Job job =
                         new Job(
                                 definition,

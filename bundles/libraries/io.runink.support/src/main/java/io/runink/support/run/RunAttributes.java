@@ -1,5 +1,8 @@
 package io.runink.support.run;
 
+import java.time.ZoneOffset;
+import java.time.ZoneId;
+
 import io.runink.api.deploy.RunCause;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.InternalPurpose;
@@ -48,6 +51,7 @@ public record RunAttributes(SortedMap<String, String> entries) {
         OTHER_VALUES(RunOrigin.OTHER_VALUES, Copy.values()),
         NEW_SLICES(RunRequest.NEW_SLICES, Copy.values()),
         ONE_OFF(RunRequest.ONE_OFF, Copy.values()),
+        ZONE(RunOrigin.ZONE, Copy.values()),
         TRIGGER("/trigger", Copy.STORED),
         USER("/user", Copy.STORED),
         LINEAGE(RunCause.LINEAGE, Copy.STORED),
@@ -208,6 +212,19 @@ public record RunAttributes(SortedMap<String, String> entries) {
     /** Marks a run that does not complete a partition; see {@link RunOrigin#asDeployed}. */
     public RunAttributes withOtherValues() {
         return with(Key.OTHER_VALUES, "");
+    }
+
+    /** Returns whether the zone of the partition is specified. */
+    public boolean hasZone() {
+        return entries.containsKey(Key.ZONE.text);
+    }
+
+    /** Records the zone of a request's partition, unless it has none or that is UTC. */
+    public RunAttributes withZoneOf(RunRequest request) {
+        ZoneId zone = request.zone();
+        return request.partition().isEmpty() || zone.normalized().equals(ZoneOffset.UTC)
+                ? without(Key.ZONE::matches)
+                : with(Key.ZONE, zone.getId());
     }
 
     public RunSettings settings() {
