@@ -38,6 +38,9 @@ public record Contract(
         List<String> key,
         SortedMap<String, String> labels) {
 
+    /** The start of the name of a {@link #referenced} contract. No other name has a colon. */
+    public static final String REFERENCED = "ref:";
+
     public Contract {
         Objects.requireNonNull(name, "name is null");
         Objects.requireNonNull(id, "id is null");
@@ -90,6 +93,13 @@ public record Contract(
     /** Returns whether the compiler inferred this contract from the pipeline. */
     public boolean inferred() {
         return javaClass.isEmpty();
+    }
+
+    /**
+     * Returns whether the compiler inferred it from the sink that a source's {@code ref} matches.
+     */
+    public boolean referenced() {
+        return inferred() && name.startsWith(REFERENCED);
     }
 
     /** Returns whether a rule stops every row in which a column is null. */

@@ -88,6 +88,12 @@ public record Dag(
     public static final int CHANGES = 10;
 
     /**
+     * The format version of pipelines with references or stored masks. Older versions would run
+     * them without comparing the masks with those of the stored rows.
+     */
+    public static final int REFERENCES = 11;
+
+    /**
      * The label that lists the sinks that receive unmasked personal data without the scenario's
      * permission, as {@code sink: email, phone; other: email}, or {@link #NO_PERSONAL_IN_CLEAR}. A
      * pipeline with personal columns but without this label was compiled before the check existed.

@@ -150,6 +150,11 @@ public interface DagCompiler {
     /** Compiles a scenario, and reports all scenario, contract and binding problems together. */
     Outcome<Compiled> compile(Request request);
 
+    /** Compiles a scenario whose references can also match the sinks of compiled pipelines. */
+    default Outcome<Compiled> compile(Request request, List<Dag> producers) {
+        return compile(request);
+    }
+
     /**
      * Returns the file's scenario names in dependency order. A scenario follows those whose outputs
      * it reads and those in its {@code @requires} tags; otherwise, file order is kept. Cycles are

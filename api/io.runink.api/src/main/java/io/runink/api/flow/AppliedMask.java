@@ -1,5 +1,6 @@
 package io.runink.api.flow;
 
+import io.runink.api.contract.Rule;
 import io.runink.api.Masking;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
@@ -70,6 +71,18 @@ public record AppliedMask(
         // After a cast, a number of characters cannot be compared with a period or a multiple.
         return Generalization.standard(type).equals(Generalization.standard(origin.type()))
                 && Exposure.of(origin, applied).isEmpty();
+    }
+
+    /** Returns whether a rule that the unmasked values satisfy also holds for the masked ones. */
+    public boolean preserves(Rule rule) {
+        return switch (rule.name()) {
+            case "type" -> true;
+            case "required" ->
+                    method == Masking.GENERALIZE
+                            || (method != Masking.NULL && type.kind() == DataType.Kind.STRING);
+            case "unique", "primary-key" -> method.keyed();
+            default -> false;
+        };
     }
 
     /** Returns the method and any precision, such as {@code generalize to year}. */

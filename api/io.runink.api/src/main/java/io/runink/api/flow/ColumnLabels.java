@@ -32,6 +32,7 @@ public final class ColumnLabels {
     private final Map<String, Map<String, Field>> inherited;
     private final Map<String, List<Field>> reachable;
     private final Map<String, List<Field>> subjectKeys = new HashMap<>();
+    private final Map<String, Map<String, StoredMask>> claims = new HashMap<>();
 
     /** Equal origins are one object, so that a wide table's can be compared by identity. */
     private final Map<ColumnOrigin, ColumnOrigin> interned = new HashMap<>();
@@ -226,7 +227,7 @@ public final class ColumnLabels {
         String name = source.name();
         Field required = inherited.getOrDefault(name, Map.of()).get(field.name());
         List<ColumnOrigin> all = new ArrayList<>();
-        all.add(
+        ColumnOrigin own =
                 required == null
                         ? new ColumnOrigin(
                                 name, field, personal(field), Basis.TRACED, List.of(), Set.of())
@@ -236,7 +237,15 @@ public final class ColumnLabels {
                                 true,
                                 Basis.TRACED,
                                 List.of(),
-                                Set.of(Change.INHERITED)));
+                                Set.of(Change.INHERITED));
+        StoredMask stored =
+                claims.computeIfAbsent(name, _ -> StoredMask.claimedBy(flow.output(source)))
+                        .get(field.name());
+        if (stored != null) {
+            own = own.with(stored.mask()).with(Change.STORED);
+            own = stored.computed() ? own.with(Change.COMPUTED) : own;
+        }
+        all.add(own);
         Set<Change> unknown = Set.of(Change.COMPUTED, Change.UNANALYZED);
         for (Field it : reachable.getOrDefault(name, List.of())) {
             ColumnOrigin origin =

@@ -130,6 +130,36 @@ public final class ColumnMarks {
                         it.was());
     }
 
+    /** Returns a type whose members remain marked as personal, but require no masks. */
+    public static DataType withoutMasks(DataType type) {
+        DataType element = type.element();
+        if (element != null) {
+            return type.kind() == DataType.Kind.LIST
+                    ? DataType.list(withoutMasks(element))
+                    : DataType.map(withoutMasks(element));
+        }
+        return type.nested()
+                ? DataType.struct(type.fields().stream().map(ColumnMarks::withoutMasks).toList())
+                : type;
+    }
+
+    /** Masked values remain marked, because pseudonyms and partial values are personal data. */
+    public static Field withoutMasks(Field field) {
+        return new Field(
+                field.name(),
+                field.component(),
+                withoutMasks(field.type()),
+                mayBePersonal(field),
+                null,
+                null,
+                List.of(),
+                field.missing(),
+                null,
+                field.sourceName(),
+                null,
+                field.was());
+    }
+
     private static Stream<Field> parts(Field column) {
         return Stream.concat(Stream.of(column), members(column.type()));
     }

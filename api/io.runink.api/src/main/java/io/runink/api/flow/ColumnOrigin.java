@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param node the source that reads the values, or the step whose contract first marks them
  * @param field their column in that node's contract, which has the required mask and the roles
  * @param personal whether that column, or a part of it, is marked as personal or masked
- * @param masks the masks that were applied since
+ * @param masks the masks that were applied since, after any {@link StoredMask} of a source
  * @param changes what else has happened to the values since
  */
 public record ColumnOrigin(
@@ -53,7 +53,9 @@ public record ColumnOrigin(
         /** Their dataset requires more protection than the contract of their source declares. */
         INHERITED,
         /** A later contract has declared that it contains no personal data. */
-        EXEMPTED
+        EXEMPTED,
+        /** Their source claims that they were masked before they were stored. */
+        STORED
     }
 
     public ColumnOrigin {
@@ -121,6 +123,8 @@ public record ColumnOrigin(
             return new ColumnOrigin(node, field, personal, basis, List.of(mask), rest);
         }
         List<AppliedMask> all = Stream.concat(masks.stream(), Stream.of(mask)).distinct().toList();
-        return new ColumnOrigin(node, field, personal, basis, all, changes);
+        ColumnOrigin masked = new ColumnOrigin(node, field, personal, basis, all, changes);
+        // The pseudonym of a stored pseudonym is not that of the original value.
+        return has(Change.STORED) ? masked.with(Change.COMPUTED) : masked;
     }
 }

@@ -61,7 +61,7 @@ public record ErasedKeyCheck(Node node, Field column, boolean suppresses) {
             ColumnLabels labels, Function<Node, List<Field>> keys, Node node) {
         Contract contract = labels.flow().output(node);
         return keys.apply(node).stream()
-                .filter(_ -> !contract.inferred())
+                .filter(_ -> !contract.inferred() || contract.referenced())
                 .filter(column ->
                         labels.origins(node, column.name()).stream()
                                 .noneMatch(it ->

@@ -21,6 +21,13 @@ public record Scenario(
         sentences = List.copyOf(sentences);
     }
 
+    /** Returns whether all sources have a {@code ref}, and no tag needs a contract file. */
+    public boolean infersContracts() {
+        return tags("source").findAny().isPresent()
+                && tags("source").allMatch(it -> it.argument("ref").isPresent())
+                && tags.stream().noneMatch(it -> it.argument("contract").isPresent());
+    }
+
     /** Returns the tags with a name, in order. */
     public Stream<Tag> tags(String tagName) {
         return tags.stream().filter(tag -> tag.name().equals(tagName));

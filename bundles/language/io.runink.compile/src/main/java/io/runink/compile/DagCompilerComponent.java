@@ -1,5 +1,6 @@
 package io.runink.compile;
 
+import io.runink.compile.reference.Producers;
 import io.runink.api.command.ServiceLookup;
 import io.runink.api.contract.ContractReader;
 import io.runink.api.dag.Dag;
@@ -32,7 +33,6 @@ public final class DagCompilerComponent implements DagCompiler {
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
 
     private final ScenarioCompiler compiler;
-    private final CompilationCache cache;
 
     @Activate
     public DagCompilerComponent(
@@ -68,12 +68,16 @@ public final class DagCompilerComponent implements DagCompiler {
                                         TaskCompiler.class,
                                         it -> it.name().equals(name),
                                         LOOKUP_TIMEOUT));
-        this.cache = new CompilationCache(compiler::compile, plugins);
     }
 
     @Override
     public Outcome<Compiled> compile(Request request) {
-        return cache.compile(request);
+        return compiler.cached(request);
+    }
+
+    @Override
+    public Outcome<Compiled> compile(Request request, List<Dag> producers) {
+        return Producers.searching(producers, () -> compiler.compile(request));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.runink.compile;
 
+import io.runink.compile.masking.MaskedSources;
+import io.runink.compile.reference.SourceReferences;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.dag.Authority;
 import io.runink.api.dag.DagCompiler;
@@ -94,6 +96,7 @@ final class ScenarioCompilation {
     private final DagCompiler.Request request;
     private final Scenario written;
     private final SourcePositions places;
+    private final SourceReferences references;
     private final Plugins plugins;
     private final Triggers triggers;
     private final boolean masked;
@@ -111,12 +114,14 @@ final class ScenarioCompilation {
             DagCompiler.Request request,
             Scenario scenario,
             String text,
+            SourceReferences references,
             Plugins plugins,
             Triggers triggers,
             boolean masked,
             Problems problems) {
         this.request = request;
         this.written = scenario;
+        this.references = references;
         this.places = new SourcePositions(request.scenario(), text);
         this.plugins = plugins;
         this.triggers = triggers;
@@ -222,16 +227,22 @@ final class ScenarioCompilation {
             Settings proposed,
             SortedMap<String, String> programs) {
         Scenario scenario = bound.scenario();
-        MaskPlan masks = new MaskingCheck(contracts, problems).check(flow);
+        MaskedSources sources = new MaskedSources(flow, contracts, references);
+        MaskPlan masks = new MaskingCheck(contracts, sources, problems).check(flow);
         if (!problems.none()) {
             return Optional.empty();
         }
         Map<String, List<String>> open =
-                new LabelFlow(contracts, new PersonalDataReport(problems, masked)).check(flow);
+                new LabelFlow(contracts, new PersonalDataReport(problems, sources, masked))
+                        .check(flow);
         DatasetBinder datasets = new DatasetBinder(plugins, request.workspace(), problems);
         List<LoweredNode> nodes =
                 new Lowering(flow, contracts, masks, problems)
-                        .nodes().stream().map(datasets::bind).map(commands::attach).toList();
+                        .nodes().stream()
+                                .map(datasets::bind)
+                                .map(this::completed)
+                                .map(commands::attach)
+                                .toList();
         Optional<Tag> dlq = scenario.tags("dlq").findFirst();
         new IncrementalSinkCheck(plugins, problems).check(nodes, dlq);
         TableSinkCheck.check(nodes, contracts, problems);
@@ -256,6 +267,11 @@ final class ScenarioCompilation {
                         explanations(flow, bound),
                         parameters,
                         open));
+    }
+
+    private LoweredNode completed(LoweredNode it) {
+        return new LoweredNode(
+                references.complete(it.node(), it.vertex().tag()), it.vertex(), it.inflows());
     }
 
     private static Map<String, Tag> tags(List<LoweredNode> nodes) {

@@ -1,5 +1,8 @@
 package io.runink.compile;
 
+import io.runink.compile.reference.SourceReferences;
+import io.runink.compile.scenario.Reference;
+import io.runink.compile.reference.Producers;
 import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.ContractReader;
@@ -60,6 +63,8 @@ final class ScenarioCompiler {
     private final HerdReader herds;
     private final QueryAnalyzer analyzer;
     private final Function<String, Optional<TaskCompiler>> tools;
+    private final CompilationCache cache;
+    private final Producers producers;
 
     ScenarioCompiler(
             ScenarioReader scenarios,
@@ -76,9 +81,20 @@ final class ScenarioCompiler {
         this.herds = herds;
         this.analyzer = analyzer;
         this.tools = tools;
+        this.cache = new CompilationCache(this::compile, plugins);
+        this.producers = new Producers(scenarios, this::cached);
+    }
+
+    /** Like {@link #compile}, but reuses an earlier result if its inputs are unchanged. */
+    Outcome<DagCompiler.Compiled> cached(DagCompiler.Request request) {
+        return Producers.searching(() -> cache.compile(request));
     }
 
     Outcome<DagCompiler.Compiled> compile(DagCompiler.Request request) {
+        return Producers.searching(() -> compileFiles(request));
+    }
+
+    private Outcome<DagCompiler.Compiled> compileFiles(DagCompiler.Request request) {
         Problems problems = new Problems();
         Optional<String> text =
                 Optional.ofNullable(request.unsaved().get(request.scenario()))
@@ -94,23 +110,7 @@ final class ScenarioCompiler {
         WorkflowStep step = null;
         String herd = scenario.map(it -> herd(request, it, problems)).orElse("");
         if (scenario.isPresent()) {
-            // Always read the herd file first, so that its errors are reported.
-            boolean masked =
-                    HerdRequirements.masked(herd, request.workspace(), herds, problems)
-                            || request.masked();
-
-            result =
-                    TaskTags.lower(scenario.get(), plugins, request.workspace(), problems)
-                            .flatMap(it ->
-                                    new ScenarioCompilation(
-                                                    request,
-                                                    it.scenario(),
-                                                    text.orElseThrow(),
-                                                    plugins,
-                                                    triggers,
-                                                    masked,
-                                                    problems)
-                                            .compile(file.map(it::addedTo), analyzer, tools));
+            result = lower(request, scenario.get(), text.orElseThrow(), file, herd, problems);
             if (result.isEmpty()) {
                 RuntimeLocks.check(scenario.get(), request.workspace(), problems);
             }
@@ -139,11 +139,46 @@ final class ScenarioCompiler {
                 terms.translate(problems.warnings()));
     }
 
-    /** Reads the contract files. A task needs none, because it has default columns. */
+    private Optional<ScenarioCompilation.Result> lower(
+            DagCompiler.Request request,
+            Scenario scenario,
+            String text,
+            Optional<ContractFile> file,
+            String herd,
+            Problems problems) {
+        // Always read the herd file first, so that its errors are reported.
+        boolean masked =
+                HerdRequirements.masked(herd, request.workspace(), herds, problems)
+                        || request.masked();
+        SourceReferences references = new SourceReferences(producers, plugins, request, scenario);
+        return references
+                .lower(problems)
+                .flatMap(it -> TaskTags.lower(it, plugins, request.workspace(), problems))
+                .flatMap(it ->
+                        new ScenarioCompilation(
+                                        request,
+                                        it.scenario(),
+                                        text,
+                                        references,
+                                        plugins,
+                                        triggers,
+                                        masked,
+                                        problems)
+                                .compile(
+                                        file.map(it::addedTo).map(references::addedTo),
+                                        analyzer,
+                                        tools));
+    }
+
+    /**
+     * Reads the contract files. Tasks and references need none, because they bring their columns.
+     */
     private Optional<ContractFile> declarations(
             List<String> files, Optional<Scenario> scenario, Path workspace, Problems problems) {
         if (files.isEmpty()
-                && scenario.stream().flatMap(it -> it.tags("task")).findAny().isPresent()) {
+                && scenario.stream()
+                        .flatMap(it -> it.tags().stream())
+                        .anyMatch(it -> it.name().equals("task") || Reference.of(it).isPresent())) {
             return Optional.of(
                     new ContractFile(
                             List.of(), List.of(), Map.of(), new TreeMap<>(), new TreeMap<>()));

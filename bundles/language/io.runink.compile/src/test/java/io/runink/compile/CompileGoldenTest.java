@@ -36,11 +36,16 @@ final class CompileGoldenTest {
     /**
      * Those that no scenario in a file shows; {@link ScenarioCompilerTest}, {@link
      * ScenarioOrderTest}, {@link ForeignKeysTest}, {@link RemoteDatasetTest}, {@link QueryStepTest}
-     * and {@link ScaleTest} do.
+     * , {@link SourceReferenceTest} and {@link ScaleTest} do.
      */
     private static final Set<String> ELSEWHERE =
             Set.of(
                     "RNK-COMPILE-001",
+                    "RNK-COMPILE-120",
+                    "RNK-COMPILE-121",
+                    "RNK-COMPILE-122",
+                    "RNK-COMPILE-123",
+                    "RNK-COMPILE-124",
                     "RNK-COMPILE-002",
                     "RNK-COMPILE-003",
                     "RNK-COMPILE-025",

@@ -111,7 +111,10 @@ public final class LintCommand implements Callable<Integer> {
 
     /** Without contract files, a valid scenario fails to compile too, so that is only noted. */
     private List<Problem> errors(Scenario scenario, List<Problem> problems) {
-        boolean checkable = !contracts.isEmpty() || scenario.tags("contract").findAny().isPresent();
+        boolean checkable =
+                !contracts.isEmpty()
+                        || scenario.tags("contract").findAny().isPresent()
+                        || scenario.infersContracts();
         if (checkable) {
             return problems;
         }

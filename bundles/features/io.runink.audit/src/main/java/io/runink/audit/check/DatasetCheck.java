@@ -1,5 +1,6 @@
 package io.runink.audit.check;
 
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -136,6 +137,11 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
                         .formatted(consumer.scenario().name(), source.name(), producer.scenario());
         String subject = "contract '%s' ".formatted(read.name());
         String from = "scenario '" + producer.scenario() + "'";
+        if (read.referenced()) {
+            // The compiler has derived the contract from the sink.
+            results.add(CheckKind.DATASET, consumer.file(), name, List.of(), List.of());
+            return;
+        }
         List<Problem> problems = new ArrayList<>();
         read.fields().forEach(it -> column(read, it, producer, place).ifPresent(problems::add));
         List<Change> rejecting =
@@ -215,6 +221,16 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
                                             .formatted(field.type(), from, found.type()),
                             "use the same type in both"));
         }
+        if (producer.unmasked().contains(found.name())
+                && StoredMask.claimedBy(read).containsKey(field.name())) {
+            return Optional.of(
+                    CheckError.PERSONAL_UNMARKED.at(
+                            place,
+                            column + "is said to be masked, but " + from + " writes it unmasked",
+                            "mask it there, or remove it from the label '"
+                                    + StoredMask.LABEL
+                                    + "'"));
+        }
         return producer.unmasked().contains(found.name()) && !ColumnMarks.personal(field)
                 ? Optional.of(
                         CheckError.PERSONAL_UNMARKED.at(
@@ -226,11 +242,14 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
                                 "mark it with @Pii, or mask it before it is written"))
                 : producer.masks()
                         .apply(found.name())
-                        .flatMap(it -> masked(read, field, it, from, place));
+                        .flatMap(it -> masked(read, field, it, producer, place));
     }
 
     private Optional<Problem> masked(
-            Contract read, Field field, AppliedMask mask, String from, Location place) {
+            Contract read, Field field, AppliedMask mask, Producer producer, Location place) {
+        String from = "scenario '" + producer.scenario() + "'";
+        // A scenario may omit the port, and the rest of the URI suffices for a reference.
+        String uri = producer.uri().replaceFirst("^[^/]*//([^/]*:[0-9]+/)?", "");
         List<String> rules = new MaskedValues(comparer, mask).violated(read, field);
         if (rules.isEmpty()) {
             return Optional.empty();
@@ -245,8 +264,7 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
                                         String.join(", ", rules),
                                         from,
                                         mask.text()),
-                        "read it with a contract without these rules; 'runi contract export FILE"
-                                + " --masked --format odcs' derives one from the writer's"));
+                        "replace the source's URI and contract with ref=\"" + uri + "\""));
     }
 
     private static boolean required(Contract contract, Field field) {

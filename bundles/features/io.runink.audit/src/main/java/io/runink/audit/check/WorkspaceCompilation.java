@@ -109,7 +109,8 @@ public final class WorkspaceCompilation {
     }
 
     private WorkspaceScenario compile(String file, Scenario scenario, List<String> unnamed) {
-        boolean tagged = scenario.tags("contract").findAny().isPresent();
+        boolean tagged =
+                scenario.tags("contract").findAny().isPresent() || scenario.infersContracts();
         List<String> contracts = tagged ? List.of() : unnamed;
         Outcome<DagCompiler.Compiled> outcome =
                 tagged || !unnamed.isEmpty() || scenario.tags("task").findAny().isPresent()

@@ -135,7 +135,10 @@ record SubjectValueSearch(
                         })
                 .map(dag::contract)
                 // An inferred contract has the columns of the contracts that it derives from.
-                .flatMap(it -> it.inferred() ? dag.contracts().stream() : Stream.of(it))
+                .flatMap(it ->
+                        it.inferred() && !it.referenced()
+                                ? dag.contracts().stream()
+                                : Stream.of(it))
                 .flatMap(it -> key.columns(it).stream())
                 .flatMap(it -> Stream.of(it.name(), ColumnNames.sourceName(it)))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -157,7 +160,7 @@ record SubjectValueSearch(
         if (!complete
                 || Stream.concat(all.stream(), runs.stream())
                         .flatMap(it -> it.dag().contracts().stream())
-                        .anyMatch(it -> !key.columns(it).isEmpty())) {
+                        .anyMatch(it -> !key.scope().columns(it).isEmpty())) {
             return;
         }
         throw key.column().isEmpty()

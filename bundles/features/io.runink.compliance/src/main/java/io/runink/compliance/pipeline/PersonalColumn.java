@@ -1,5 +1,7 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.Masking;
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
  * @param source whether the pipeline reads it; otherwise the pipeline writes it
  * @param contract its ID and version; empty if it is inferred
  * @param marked whether that contract marks it as personal
- * @param rule the applied mask, or else the required one; empty if its origin requires none
+ * @param rule the applied mask, or else the required one; empty if neither is specified
  * @param key the secret of that mask; empty for none
  * @param masked whether its values are masked
  * @param of the dataset and column of its origin; empty for a source column
@@ -54,6 +56,7 @@ public record PersonalColumn(
         for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
             Contract contract = by.contract(source);
             DatasetName dataset = by.dataset(context, source);
+            Map<String, StoredMask> stored = StoredMask.claimedBy(contract);
             Stream.concat(PipelineRun.personal(contract).stream(), encoded(by, contract))
                     .forEach(it ->
                             columns.add(
@@ -64,7 +67,8 @@ public record PersonalColumn(
                                             it,
                                             true,
                                             it,
-                                            Optional.empty(),
+                                            Optional.ofNullable(stored.get(it.name()))
+                                                    .map(StoredMask::mask),
                                             "")));
         }
         ColumnLabels labels = by.columns(context.plugins());
@@ -299,9 +303,11 @@ public record PersonalColumn(
                 field.sensitive()
                         || contract.inferred()
                         || PipelineRun.label(contract, "personal-data").equals("none"),
-                ruled.masking() == null
-                        ? ""
-                        : mask.map(AppliedMask::method).orElse(ruled.masking()).text(),
+                mask.filter(it -> it.specified() || ruled.masking() != null)
+                        .map(AppliedMask::method)
+                        .or(() -> Optional.ofNullable(ruled.masking()))
+                        .map(Masking::text)
+                        .orElse(""),
                 mask.map(AppliedMask::key).orElse(Objects.toString(ruled.maskKey(), "")),
                 mask.isPresent(),
                 of);

@@ -127,7 +127,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
 
     /** Returns the columns of a source or sink that have an unmasked subject key. */
     public List<String> keyColumns(Node end) {
-        if (declared().stream().allMatch(it -> SubjectScope.declared(it).isEmpty())) {
+        if (dag.contracts().stream().allMatch(it -> SubjectScope.declared(it).isEmpty())) {
             return List.of();
         }
         ColumnLabels labels = ColumnLabels.of(dag);
@@ -232,7 +232,7 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
      */
     public List<DatasetKey> keys(ServiceContext context) {
         Set<String> declaring =
-                declared().stream()
+                dag.contracts().stream()
                         .filter(it ->
                                 !SubjectScope.declared(it).isEmpty()
                                         && !it.labels().containsKey(InheritedKeys.LABEL))

@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -43,19 +44,21 @@ public record SubjectKey(String value, SubjectScope scope) {
         List<Contract> personal =
                 Stream.concat(Stream.of(node), by.upstream(node).stream())
                         .map(by::contract)
-                        .filter(it -> !it.inferred() && EarlierRuns.personal(it))
+                        .filter(it ->
+                                (!it.inferred() || it.referenced()) && EarlierRuns.personal(it))
                         .toList();
         return !personal.isEmpty() && personal.stream().allMatch(this::excludes);
     }
 
-    /** The columns of a contract that are compared with the value. */
+    /** The columns of a contract that are compared with the value. A masked one cannot equal it. */
     public List<Field> columns(Contract contract) {
-        return scope.columns(contract);
+        Set<String> masked = StoredMask.claimedBy(contract).keySet();
+        return scope.columns(contract).stream().filter(it -> !masked.contains(it.name())).toList();
     }
 
-    /** Returns whether an origin is one of the compared columns. */
+    /** Returns whether an origin has the key, possibly with a mask. */
     public boolean matches(ColumnLabels labels, ColumnOrigin origin) {
-        return columns(labels.contract(origin)).stream()
+        return scope.columns(labels.contract(origin)).stream()
                 .anyMatch(it -> it.name().equals(origin.field().name()));
     }
 

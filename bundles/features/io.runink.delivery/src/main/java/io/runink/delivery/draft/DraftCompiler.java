@@ -1,5 +1,9 @@
 package io.runink.delivery.draft;
 
+import io.runink.api.deploy.Deployment;
+import io.runink.servicekit.context.DagStore;
+import io.runink.api.dag.DagArchive;
+import io.runink.api.access.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.Field;
@@ -68,7 +72,9 @@ public record DraftCompiler(ServiceContext context, DraftServices services, Draf
                 }
             }
             found.addAll(lint(Draft.scenarioFile(draft.name()), draft.scenario()));
-            found.addAll(lint(Draft.contractFile(draft.name()), draft.contract()));
+            if (!draft.contract().isBlank()) {
+                found.addAll(lint(Draft.contractFile(draft.name()), draft.contract()));
+            }
             found.removeIf(it -> OMITTED.contains(it.problem().code()));
             return new DraftCheck(
                     found.stream().distinct().toList(), columns(scratch.path()), sources, sinks);
@@ -124,10 +130,17 @@ public record DraftCompiler(ServiceContext context, DraftServices services, Draf
                         "")
                 .forEach((name, text) -> AtomicFile.write(workspace.resolve(name), name, text));
         List<Problem> problems;
+        List<Dag> producers = List.of();
         try {
             // The text is read back, so that the guard sees the same characters as the compiler.
             String text = TextFile.read(workspace.resolve(file), file);
-            problems = unsupported(services.scenarios().get().read(file, text).orThrow());
+            List<Scenario> scenarios = services.scenarios().get().read(file, text).orThrow();
+            problems = unsupported(scenarios);
+            if (scenarios.stream()
+                    .flatMap(it -> it.tags("source"))
+                    .anyMatch(it -> it.argument("ref").isPresent())) {
+                producers = deployed();
+            }
         } catch (RuninkException e) {
             problems = e.problems();
         }
@@ -141,8 +154,28 @@ public record DraftCompiler(ServiceContext context, DraftServices services, Draf
                                         "",
                                         workspace,
                                         false,
-                                        herd.masksPersonalData()))
+                                        herd.masksPersonalData()),
+                                producers)
                 : Outcome.refused(problems);
+    }
+
+    /** A draft has no workspace, so its references match the sinks of the herd's deployments. */
+    private List<Dag> deployed() {
+        if (!context.may(Action.CONTRACT_READ, draft.herd())) {
+            return List.of();
+        }
+        List<Dag> dags = new ArrayList<>();
+        for (Deployment deployment :
+                context.barn().image().automation().deployments(draft.herd())) {
+            for (Deployment it : deployment.members()) {
+                Path jar = DagStore.fetched(context.kernel(), context.files(), it.dagDigest());
+                if (context.compiler().open(it.dagDigest(), jar)
+                        instanceof Outcome.Done<DagArchive> done) {
+                    dags.add(done.value().dag());
+                }
+            }
+        }
+        return dags;
     }
 
     /** The compiler confines all files to the workspace, except those of {@code @contract}. */

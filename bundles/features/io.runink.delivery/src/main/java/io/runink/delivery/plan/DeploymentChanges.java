@@ -249,10 +249,27 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
         Map<String, List<String>> known =
                 target.before() == null ? Map.of() : protections(target.before());
         Map<String, List<String>> protections = protections(target.after());
+        Map<String, String> maskedEarlier =
+                new UnstatedMasks(state.pipelines(), target.after()).remedies();
         personalColumns(target.after())
                 .forEach((column, mask) -> {
                     String old = before.get(column);
                     if (mask.equals(old)) {
+                        return;
+                    }
+                    Optional<String> reference =
+                            Optional.of(column)
+                                    .filter(_ -> mask.equals(PersonalColumns.UNMASKED))
+                                    .map(maskedEarlier::get);
+                    if (old == null && reference.isPresent()) {
+                        details.add("new personal column " + column + ": masked before it is read");
+                        findings.warning(
+                                target.member().file(),
+                                ChangeError.PERSONAL.problem(
+                                        "personal column "
+                                                + column
+                                                + " is new, and its contract does not state its mask",
+                                        reference.get()));
                         return;
                     }
                     details.add(
@@ -268,7 +285,7 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
                     }
                 });
         protections.forEach((column, lines) -> {
-            if (!lines.equals(known.get(column))) {
+            if (!lines.equals(known.get(column)) && !maskedEarlier.containsKey(column)) {
                 lines.forEach(it -> details.add("protection of " + column + ": " + it));
             }
         });
@@ -285,7 +302,7 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
             for (Field field : dag.contract(sink.contract()).fields()) {
                 // Possible copies would add a line for each pair of columns.
                 columns.put(
-                        "'" + field.name() + "' in " + pipeline.uri(sink),
+                        column(field.name(), pipeline, sink),
                         report.apply(sink, field.name()).stream()
                                 .filter(it -> it.state() != ProtectionState.POSSIBLE)
                                 .map(ColumnProtection::text)
@@ -315,8 +332,13 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
         PersonalColumns.masks(pipeline.bound())
                 .forEach((sink, masks) ->
                         masks.forEach((column, mask) ->
-                                columns.put("'" + column + "' in " + pipeline.uri(sink), mask)));
+                                columns.put(column(column, pipeline, sink), mask)));
         return columns;
+    }
+
+    /** Names a column of a sink's dataset. */
+    static String column(String name, BoundPipeline pipeline, Node.Sink sink) {
+        return "'" + name + "' in " + pipeline.uri(sink);
     }
 
     /** Returns the sorted keys whose values differ. */

@@ -160,7 +160,7 @@ public final class DagArchiveReader {
         } catch (IllegalArgumentException e) {
             throw broken(DagArchive.DAG_JSON + " cannot be read");
         }
-        if (format < Dag.FORMAT || format > Dag.CHANGES) {
+        if (format < Dag.FORMAT || format > Dag.REFERENCES) {
             throw refusal(
                     DagError.FORMAT,
                     "the DAG has format " + format + ", expected " + Dag.FORMAT,

@@ -1,5 +1,6 @@
 package io.runink.compile.lowering;
 
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
@@ -118,11 +119,20 @@ public final class DagBuilder {
                 && source.options().containsKey(ConnectorDescriptor.GROUP);
     }
 
+    private boolean readsStored(Node.Source source) {
+        Contract contract = all.get(source.contract());
+        return contract.referenced() || !StoredMask.claimedBy(contract).isEmpty();
+    }
+
     private OptionalInt newerFormat(
             RunPolicy policy,
             List<Contract> contracts,
             boolean connects,
             Map<String, Authority> authorities) {
+        if (nodes().stream()
+                .anyMatch(it -> it instanceof Node.Source source && readsStored(source))) {
+            return OptionalInt.of(Dag.REFERENCES);
+        }
         if (nodes().stream()
                 .anyMatch(it -> it instanceof Node.Source source && !source.changes().isEmpty())) {
             return OptionalInt.of(Dag.CHANGES);

@@ -1,5 +1,6 @@
 package io.runink.compile.masking;
 
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -72,13 +73,6 @@ public final class LabelFlow {
         return found;
     }
 
-    /** Traces a flow without reporting anything. */
-    static LabelFlow traced(Contracts contracts, List<TypedVertex> flow) {
-        LabelFlow labels = new LabelFlow(contracts, null);
-        labels.check(flow);
-        return labels;
-    }
-
     /** Returns whether an input column may contain unmasked personal data. */
     boolean clear(TypedVertex node, OutputColumn.Origin origin) {
         return by(node, origin.input()).containsKey(origin.field().name());
@@ -89,7 +83,7 @@ public final class LabelFlow {
     }
 
     /** Returns the personal columns from all inputs. */
-    private SequencedMap<String, PersonalDataPath> incoming(TypedVertex node) {
+    SequencedMap<String, PersonalDataPath> incoming(TypedVertex node) {
         SequencedMap<String, PersonalDataPath> all = new LinkedHashMap<>();
         for (int i = 0; i < node.vertex().inflows().size(); i++) {
             by(node, i).forEach(all::putIfAbsent);
@@ -113,8 +107,9 @@ public final class LabelFlow {
     private SequencedMap<String, PersonalDataPath> source(TypedVertex node) {
         SequencedMap<String, PersonalDataPath> out = new LinkedHashMap<>();
         String name = node.vertex().name();
+        Set<String> stored = StoredMask.claimedBy(contracts.get(node.output())).keySet();
         for (Field field : contracts.get(node.output()).fields()) {
-            if (personal(field)) {
+            if (personal(field) && !stored.contains(field.name())) {
                 out.put(field.name(), PersonalDataPath.from(name, field.name()));
             }
         }

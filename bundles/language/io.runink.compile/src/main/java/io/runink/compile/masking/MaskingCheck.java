@@ -1,5 +1,7 @@
 package io.runink.compile.masking;
 
+import io.runink.api.error.Location;
+import io.runink.api.flow.StoredMask;
 import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -48,8 +50,17 @@ public final class MaskingCheck {
 
     private final InheritedProtection inherited;
     private final MaskRemedies remedies;
+    private final MaskedSources sources;
 
-    public MaskingCheck(Contracts contracts, Problems problems) {
+    /** The columns that derive only from those that a referenced sink has masked. */
+    private final MaskedPaths stored = new MaskedPaths();
+
+    /** The unmasked personal columns of the flow that is being checked. */
+    private final LabelFlow labels;
+
+    public MaskingCheck(Contracts contracts, MaskedSources sources, Problems problems) {
+        this.sources = sources;
+        this.labels = new LabelFlow(contracts, null);
         this.inherited = new InheritedProtection(contracts, problems);
         this.remedies = new MaskRemedies(contracts, masked);
         this.contracts = contracts;
@@ -58,12 +69,15 @@ public final class MaskingCheck {
 
     /** Checks the flow and returns the required masking adjustments. */
     public MaskPlan check(List<TypedVertex> flow) {
-        LabelFlow labels = LabelFlow.traced(contracts, flow);
+        labels.check(flow);
         for (TypedVertex node : flow) {
             if (node.vertex().kind() == Vertex.Kind.SINK) {
-                sink(node, masked.byAll(node).keySet());
+                Set<String> all = new HashSet<>(masked.byAll(node).keySet());
+                all.addAll(stored.byAll(node).keySet());
+                sink(node, all);
                 continue;
             }
+            traceStored(node);
             Map<String, Masking> out = new HashMap<>();
             if (node.does(Node.Work.Mask.class)) {
                 Map<String, Masking> all = whole.byAll(node);
@@ -80,13 +94,33 @@ public final class MaskingCheck {
                 Set<String> before = masked.byAll(node).keySet();
                 handedOn(node, node.input(), clear(node.input(), before), false);
             } else if (node.plugged().isPresent()) {
-                out.putAll(plugged(node, node.plugged().get(), labels));
+                out.putAll(plugged(node, node.plugged().get()));
             }
             masked.put(node, out);
             remedies.add(node);
             inherited.trace(node, masked, labels);
         }
         return new MaskPlan(forRoles, left);
+    }
+
+    /**
+     * A mask step treats a referenced column as it would in the scenario that masked it. The claims
+     * of declared contracts are omitted, so that a second mask on them has the same result as
+     * without them.
+     */
+    private void traceStored(TypedVertex node) {
+        if (node.vertex().kind() == Vertex.Kind.SOURCE
+                && contracts.get(node.output()).referenced()) {
+            Map<String, Masking> claimed = new HashMap<>();
+            StoredMask.claimedBy(contracts.get(node.output()))
+                    .forEach((column, it) -> claimed.put(column, it.mask().method()));
+            stored.put(node, claimed);
+            whole.put(node, claimed);
+        } else if (node.does(Node.Work.Mask.class) || node.does(Node.Work.Validate.class)) {
+            stored.put(node, stored.byAll(node));
+        } else {
+            stored.put(node, wholly(node, Map.of(), stored));
+        }
     }
 
     /** Returns a step's masks and records the columns that it still has to mask. */
@@ -111,20 +145,8 @@ public final class MaskingCheck {
         boolean maskable = hidden.stream().allMatch(it -> it.masking() != null);
         if (role.isPresent() && maskable && !hidden.isEmpty()) {
             forRoles.put(sink.vertex().name(), hidden.stream().map(Field::name).toList());
-        } else if (!hidden.isEmpty()) {
-            problems.add(
-                    CompileError.UNMASKED,
-                    sink.vertex().tag().place(),
-                    "'"
-                            + sink.vertex().name()
-                            + (hidden.size() == 1
-                                    ? "' would write column '"
-                                    : "' would write columns '")
-                            + String.join("', '", hidden.stream().map(Field::name).toList())
-                            + "' of '"
-                            + contract.name()
-                            + "' unmasked, but the contract requires masking",
-                    remedies.of(sink, contract, hidden));
+        } else {
+            unmasked(sink, contract, new ArrayList<>(hidden));
         }
         for (Field field : contract.fields()) {
             Optional<Contract> held = contracts.heldMarked(field, new HashSet<>());
@@ -142,6 +164,48 @@ public final class MaskingCheck {
                         "decode it and mask the rows: " + MaskRemedies.newStep(held.get()));
             }
         }
+    }
+
+    private void unmasked(TypedVertex sink, Contract contract, List<Field> hidden) {
+        Location place = sink.vertex().tag().place();
+        sources.byRemedy(hidden.stream().map(Field::name).toList(), labels.incoming(sink))
+                .forEach((remedy, columns) -> {
+                    hidden.removeIf(it -> columns.contains(it.name()));
+                    problems.add(
+                            CompileError.UNMASKED,
+                            place,
+                            writes(sink, columns, contract)
+                                    + ", which describes the values before their mask",
+                            remedy);
+                });
+        if (!hidden.isEmpty()) {
+            problems.add(
+                    CompileError.UNMASKED,
+                    place,
+                    writes(sink, hidden.stream().map(Field::name).toList(), contract)
+                            + " unmasked, but the contract requires masking",
+                    remedies.of(sink, contract, hidden));
+        }
+    }
+
+    private static String writes(TypedVertex sink, List<String> columns, Contract contract) {
+        return "'%s' would write %s '%s' of '%s'"
+                .formatted(
+                        sink.vertex().name(),
+                        columns.size() == 1 ? "column" : "columns",
+                        String.join("', '", columns),
+                        contract.name());
+    }
+
+    /** Returns the remedy for input columns that are already masked, or else the usual one. */
+    private String remedy(TypedVertex node, List<Field> inputs, String usual) {
+        List<Optional<String>> all =
+                inputs.stream()
+                        .map(it -> sources.remedy(labels.incoming(node).get(it.name())))
+                        .toList();
+        return all.isEmpty() || all.contains(Optional.<String>empty())
+                ? usual
+                : all.getFirst().orElseThrow();
     }
 
     /**
@@ -189,9 +253,12 @@ public final class MaskingCheck {
                                 + "' unmasked, and '"
                                 + output.name()
                                 + "' does not mark it for masking",
-                        MaskRemedies.newStep(input)
-                                + ", or mark it with @Mask in "
-                                + output.name());
+                        remedy(
+                                node,
+                                List.of(field),
+                                MaskRemedies.newStep(input)
+                                        + ", or mark it with @Mask in "
+                                        + output.name()));
             } else if (field.sensitive() && same.isPresent() && !same.get().sensitive()) {
                 problems.warn(
                         CompileError.MARK_LOST,
@@ -206,8 +273,7 @@ public final class MaskingCheck {
     }
 
     /** Returns the masked output columns of a plugin step. */
-    private Map<String, Masking> plugged(
-            TypedVertex node, Binding.PluginStep step, LabelFlow labels) {
+    private Map<String, Masking> plugged(TypedVertex node, Binding.PluginStep step) {
         boolean inferred = contracts.get(node.output()).inferred();
         // An inline query with a contract masks and validates alike with and without an analysis.
         boolean inline =
@@ -217,7 +283,7 @@ public final class MaskingCheck {
                         && step.arguments().values("file").isEmpty();
         if (node.columns().isEmpty() || (inline && !anyClear(node))) {
             Map<String, Masking> assumed = opaque(node);
-            assumed.keySet().removeIf(it -> exposes(node, it, labels));
+            assumed.keySet().removeIf(it -> exposes(node, it));
             return assumed;
         }
         Map<String, Masking> out = new HashMap<>();
@@ -237,7 +303,7 @@ public final class MaskingCheck {
             }
             hidden.forEach(it -> anyOut.merge(column.name(), it, MaskedPaths::stronger));
             if (!marked.isEmpty() && hidden.size() == marked.size()) {
-                if (!exposes(node, column.origins(), labels) && !node.mayFetch(column)) {
+                if (!exposes(node, column.origins()) && !node.mayFetch(column)) {
                     hidden.forEach(it -> out.merge(column.name(), it, MaskedPaths::weaker));
                 }
             } else if (!marked.isEmpty()) {
@@ -250,7 +316,7 @@ public final class MaskingCheck {
             }
         }
         if (!inline) {
-            whole.put(node, wholly(node, masks));
+            whole.put(node, wholly(node, masks, whole));
             if (node.enforced()) {
                 validate(node, anyOut);
             }
@@ -265,13 +331,13 @@ public final class MaskingCheck {
     }
 
     /** Returns whether any origin has unmasked personal data, with or without a declared mask. */
-    private boolean exposes(TypedVertex node, List<OutputColumn.Origin> origins, LabelFlow labels) {
+    private boolean exposes(TypedVertex node, List<OutputColumn.Origin> origins) {
         return origins.stream()
                 .anyMatch(it -> labels.clear(node, it) && masked.of(node, List.of(it)).isEmpty());
     }
 
     /** Without lineage, a column is taken to come from the input columns of the same name. */
-    private boolean exposes(TypedVertex node, String column, LabelFlow labels) {
+    private boolean exposes(TypedVertex node, String column) {
         List<OutputColumn.Origin> origins = new ArrayList<>();
         node.columns().stream()
                 .filter(it -> it.name().equals(column))
@@ -282,14 +348,15 @@ public final class MaskingCheck {
                 origins.add(new OutputColumn.Origin(i, same.get()));
             }
         }
-        return exposes(node, origins, labels);
+        return exposes(node, origins);
     }
 
     /** Returns the columns that a step masks or derives only from masked columns. */
-    private Map<String, Masking> wholly(TypedVertex node, Map<String, Masking> masks) {
+    private Map<String, Masking> wholly(
+            TypedVertex node, Map<String, Masking> masks, MaskedPaths before) {
         Map<String, Masking> all = new HashMap<>(masks);
         for (OutputColumn column : node.columns()) {
-            List<Masking> came = whole.of(node, column.origins());
+            List<Masking> came = before.of(node, column.origins());
             if (!came.isEmpty()
                     && came.size() == column.origins().size()
                     && !node.mayFetch(column)) {
@@ -320,7 +387,14 @@ public final class MaskingCheck {
                             + " is derived from data that must be masked, and '"
                             + output.name()
                             + "' does not mark it for masking",
-                    "add @step(\"mask\") before it, or mark it with @Mask in " + output.name());
+                    remedy(
+                            node,
+                            column.origins().stream()
+                                    .map(OutputColumn.Origin::field)
+                                    .filter(this::marks)
+                                    .toList(),
+                            "add @step(\"mask\") before it, or mark it with @Mask in "
+                                    + output.name()));
         } else if (!field.sensitive()
                 && column.origins().stream().anyMatch(it -> it.field().sensitive())) {
             problems.warn(

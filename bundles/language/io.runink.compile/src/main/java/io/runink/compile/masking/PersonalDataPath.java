@@ -32,6 +32,15 @@ record PersonalDataPath(
         return new PersonalDataPath(this, step, made, contract);
     }
 
+    /** Returns the source column. */
+    PersonalDataPath first() {
+        PersonalDataPath at = this;
+        for (PersonalDataPath it = before; it != null; it = it.before()) {
+            at = it;
+        }
+        return at;
+    }
+
     /** Formats the path, as in {@code people.email → named.contact}. */
     String text() {
         Deque<String> steps = new ArrayDeque<>();

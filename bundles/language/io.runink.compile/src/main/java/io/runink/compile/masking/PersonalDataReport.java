@@ -29,6 +29,7 @@ public final class PersonalDataReport {
     private static final int TOLD_MAX = 3;
 
     private final Problems problems;
+    private final MaskedSources sources;
     private final boolean demanded;
 
     /**
@@ -36,7 +37,8 @@ public final class PersonalDataReport {
      *
      * @param demanded whether the herd requires personal data to be masked
      */
-    public PersonalDataReport(Problems problems, boolean demanded) {
+    public PersonalDataReport(Problems problems, MaskedSources sources, boolean demanded) {
+        this.sources = sources;
         this.problems = problems;
         this.demanded = demanded;
     }
@@ -63,9 +65,26 @@ public final class PersonalDataReport {
         SequencedMap<String, PersonalDataPath> hidden = new java.util.LinkedHashMap<>(open);
         revealed.forEach(hidden::remove);
         List<String> columns = List.copyOf(hidden.keySet());
-        if (columns.isEmpty()) {
-            return columns;
+        sources.byRemedy(columns, hidden)
+                .forEach((remedy, masked) -> {
+                    masked.forEach(hidden::remove);
+                    say(
+                            CompileError.PERSONAL_IN_CLEAR,
+                            sink.tag().place(),
+                            "'"
+                                    + sink.name()
+                                    + "' receives personal data whose contract does not state its mask: "
+                                    + String.join(", ", masked),
+                            remedy);
+                });
+        if (!hidden.isEmpty()) {
+            unmasked(sink, hidden);
         }
+        return columns;
+    }
+
+    private void unmasked(Vertex sink, SequencedMap<String, PersonalDataPath> hidden) {
+        List<String> columns = List.copyOf(hidden.keySet());
         List<String> told = new ArrayList<>();
         for (Map.Entry<String, PersonalDataPath> column : hidden.entrySet()) {
             told.add(
@@ -91,7 +110,6 @@ public final class PersonalDataReport {
                         + (guessed.isEmpty()
                                 ? ""
                                 : "; or mark the personal columns of " + guessed + " with @Pii"));
-        return columns;
     }
 
     private static String listed(List<String> columns) {

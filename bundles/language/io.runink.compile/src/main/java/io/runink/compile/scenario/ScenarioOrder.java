@@ -129,7 +129,10 @@ public final class ScenarioOrder {
     private Set<Integer> before(int scenario) {
         Set<Integer> before = new LinkedHashSet<>();
         for (Tag tag : scenarios.get(scenario).tags()) {
-            if (tag.name().equals("source")) {
+            Optional<Reference> reference = Reference.of(tag);
+            if (reference.isPresent()) {
+                before.addAll(referenced(reference.get(), scenario));
+            } else if (tag.name().equals("source")) {
                 dataset(tag).stream()
                         .flatMap(it -> writers(it.path()).stream())
                         .filter(it -> it != scenario)
@@ -141,6 +144,20 @@ public final class ScenarioOrder {
             }
         }
         return before;
+    }
+
+    /** Returns the other scenarios with a sink that a reference matches. */
+    private List<Integer> referenced(Reference reference, int reader) {
+        List<Map.Entry<Integer, String>> sinks = new ArrayList<>();
+        for (int i = 0; i < scenarios.size(); i++) {
+            for (Tag tag : scenarios.get(i).tags("sink").toList()) {
+                sinks.add(Map.entry(i, tag.text().orElse("")));
+            }
+        }
+        sinks.removeIf(it -> it.getKey() == reader);
+        return reference.matches(sinks, Map.Entry::getValue).stream()
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Set<Integer> writers(Path read) {

@@ -1,9 +1,10 @@
 package io.runink.registry.contract;
 
-import io.runink.api.Masking;
+import java.util.stream.Collectors;
+import io.runink.api.flow.SubjectScope;
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
-import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
 import io.runink.api.discover.Discovery;
@@ -35,18 +36,29 @@ public final class MaskedContracts {
     }
 
     private static boolean hasMask(Field field) {
-        return AppliedMask.required(field).isPresent() || !plain(field.type()).equals(field.type());
+        return AppliedMask.required(field).isPresent()
+                || !ColumnMarks.withoutMasks(field.type()).equals(field.type());
     }
 
     private static Contract derive(Contract contract) {
         SortedMap<String, String> labels = new TreeMap<>(contract.labels());
         labels.remove(Discovery.Schema.OWNER_LABEL);
-        // A search for a person's key would silently find nothing in a masked column.
-        if (contract.field(labels.getOrDefault("subject-key", ""))
-                .filter(MaskedContracts::hasMask)
-                .isPresent()) {
-            labels.remove("subject-key");
+        Map<String, StoredMask> masks = StoredMask.claimedBy(contract);
+        for (Field field : contract.fields()) {
+            AppliedMask.required(field)
+                    .ifPresent(it -> masks.put(field.name(), new StoredMask(it, false)));
         }
+        labels.put(StoredMask.LABEL, StoredMask.label(masks));
+        // Other masks give several persons the same value, so that a search would find nothing.
+        labels.put(
+                "subject-key",
+                SubjectScope.declared(contract).stream()
+                        .map(Field::name)
+                        .filter(it -> !masks.containsKey(it) || masks.get(it).searchable())
+                        .collect(Collectors.joining(", ")));
+        labels.remove(StoredMask.LABEL, "");
+        labels.remove("subject-key", "");
+
         // A foreign key refers to a contract that the result does not contain.
         List<Rule> rules =
                 contract.rules().stream()
@@ -62,7 +74,7 @@ public final class MaskedContracts {
                 contract.version(),
                 contract.owner(),
                 contract.javaClass() + "Masked",
-                contract.fields().stream().map(MaskedContracts::plain).toList(),
+                contract.fields().stream().map(ColumnMarks::withoutMasks).toList(),
                 rules,
                 null,
                 null,
@@ -73,51 +85,7 @@ public final class MaskedContracts {
 
     /** Returns whether a column's mask preserves a rule. */
     private static boolean holds(Contract contract, Rule rule, String path) {
-        Field field = contract.at(path).orElse(null);
-        Masking mask =
-                field == null
-                        ? null
-                        : AppliedMask.required(field).map(AppliedMask::method).orElse(null);
-        if (field == null || mask == null) {
-            return true;
-        }
-        return switch (rule.name()) {
-            case "type" -> true;
-            case "required" ->
-                    mask == Masking.GENERALIZE
-                            || (mask != Masking.NULL
-                                    && field.type().kind() == DataType.Kind.STRING);
-            case "unique", "primary-key" -> mask.keyed();
-            default -> false;
-        };
-    }
-
-    /** Masked values remain marked, because pseudonyms and partial values are personal data. */
-    private static Field plain(Field field) {
-        return new Field(
-                field.name(),
-                field.component(),
-                plain(field.type()),
-                ColumnMarks.mayBePersonal(field),
-                null,
-                null,
-                List.of(),
-                field.missing(),
-                null,
-                field.sourceName(),
-                null,
-                field.was());
-    }
-
-    private static DataType plain(DataType type) {
-        DataType element = type.element();
-        if (element != null) {
-            return type.kind() == DataType.Kind.LIST
-                    ? DataType.list(plain(element))
-                    : DataType.map(plain(element));
-        }
-        return type.nested()
-                ? DataType.struct(type.fields().stream().map(MaskedContracts::plain).toList())
-                : type;
+        return contract.at(path).flatMap(AppliedMask::required).stream()
+                .allMatch(it -> it.preserves(rule));
     }
 }

@@ -51,6 +51,10 @@ public final class KnownTags {
         put(
                 tag("source", "@source(\"scheme://path\")", "Reads rows from a dataset.")
                         .needs(Kind.TEXT)
+                        .key(
+                                "ref",
+                                Kind.TEXT,
+                                "instead of a URI and a contract: the end of the URI of another scenario's sink")
                         .key("contract", Kind.NAME, "the contract of the rows that it reads")
                         .key("name", Kind.NAME, NAME)
                         .key("references", Kind.NAMES, REFERENCES)

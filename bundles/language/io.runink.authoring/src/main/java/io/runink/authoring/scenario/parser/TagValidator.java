@@ -1,5 +1,6 @@
 package io.runink.authoring.scenario.parser;
 
+import java.util.Optional;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.Location;
 import io.runink.api.scenario.Tag;
@@ -43,7 +44,15 @@ final class TagValidator {
                 validatePositional(signature, argument, positional++);
             }
         }
-        if (positional < signature.requiredPositional()) {
+        Optional<Tag.Argument> reference =
+                tag.argument("ref").filter(_ -> signature.keys().containsKey("ref"));
+        if (reference.isPresent() && positional > 0) {
+            diagnostics.error(
+                    ScenarioError.ARGUMENT_TYPE,
+                    reference.get().place(),
+                    "'@" + tag.name() + "' has both a URI and 'ref'",
+                    "remove one of them");
+        } else if (reference.isEmpty() && positional < signature.requiredPositional()) {
             diagnostics.error(
                     ScenarioError.ARGUMENT_TYPE,
                     tag.place(),
