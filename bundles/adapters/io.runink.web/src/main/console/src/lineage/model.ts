@@ -44,7 +44,6 @@ export function buildGraph(datasets: readonly Dataset[], pipelines: readonly Pip
   const merged = mergeHerds(datasets);
   const name = shortNames([...merged.values()]);
   const inputs = adjacency(uses, "to", "from");
-  const statusOf = new Map(worstFirst(statuses).reverse().map((it) => [pipelineId(it.herd, it.pipeline), it]));
   const lastWrite = (uri: string) => Math.max(0, ...(merged.get(uri)?.writers ?? []).map((it) => (it.lastStarted ? Date.parse(it.lastStarted) : 0)));
   const marked = (uri: string) => derived.has(uri) || merged.get(uri)?.columns.some((it) => it.personal);
   const personal = [...merged.values()].filter((it) => [it.uri, ...it.includes].some(marked)).map((it) => it.uri);
@@ -61,9 +60,10 @@ export function buildGraph(datasets: readonly Dataset[], pipelines: readonly Pip
     const node = { id, dataset, label: name(id), badge: assumed ? `assumed ${PERSONAL}` : marked(id) ? PERSONAL : possible ? `may be ${PERSONAL}` : undefined };
     if (writers.length === 0) return { ...node, detail: dataset.includes.length > 0 ? `Includes ${many(dataset.includes.length, "dataset")}` : "External" };
     const written = lastWrite(id);
-    // All outputs of a pipeline share its state, except the dead-letter queue, which has none.
-    const stated = dataset.writers.some((it) => statuses.some((one) => one.node === it.node && one.pipeline === it.pipeline));
-    const [status] = stated ? worstFirst(writers.flatMap((it) => statusOf.get(it) ?? [])) : [];
+    const stated = statuses.filter((it) => dataset.writers.some((one) => one.node === it.node && one.pipeline === it.pipeline) && writers.includes(pipelineId(it.herd, it.pipeline)));
+    // The outputs of a task share its node, and the catalog spells the address of a table differently.
+    const named = stated.filter((it) => [".", "/"].some((separator) => id.endsWith(separator + it.dataset.slice(it.dataset.lastIndexOf("/") + 1))));
+    const [status] = worstFirst(named.length > 0 ? named : stated);
     if (written === 0 && status?.state !== "failed") return { ...node, status, state: NOT_WRITTEN, detail: NOT_WRITTEN.word };
     const shown = status ? DATASET_STATES[status.state] : WRITTEN;
     return { ...node, status, state: shown, detail: written === 0 ? shown.word : `${shown.word}, ${age(now - written)} old` };

@@ -32,12 +32,16 @@ public interface QuarantineService {
     /** Counts the rejected rows of all runs that the caller may read. */
     QuarantineSummary summarize(Caller caller, SummaryQuery query);
 
-    /** Returns the open rows of each visible run whose rejected rows are retained. */
+    /** Returns the open rows of each visible run whose rejected rows are retained, by node. */
     List<OpenRows> openRows(Caller caller);
 
     /**
-     * The number of a run's open rows, which may be zero, and the rules that they violate.
+     * The rows that one node of a run has rejected.
      *
+     * @param step the node; empty if it is unknown
+     * @param rejected the number of rows in any state
+     * @param rows the number of open rows, which may be zero
+     * @param rules those that the open rows may violate
      * @param superseded whether a later run has read the whole source again
      * @param loaded the runs that have loaded the keys of some rows
      * @param withdrawn when a correction was last withdrawn; the epoch for never
@@ -45,6 +49,8 @@ public interface QuarantineService {
      */
     record OpenRows(
             RunRecord run,
+            String step,
+            long rejected,
             long rows,
             Set<String> rules,
             boolean superseded,

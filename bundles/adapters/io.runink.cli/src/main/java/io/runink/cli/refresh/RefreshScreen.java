@@ -1,5 +1,7 @@
 package io.runink.cli.refresh;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
 import io.runink.api.error.RuninkException;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
@@ -16,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders the states of datasets and the steps of a refresh as text. */
 public record RefreshScreen(Session session) {
-    /** The number of datasets that fit into an overview. */
+    /** The number of lines that fit into an overview. */
     private static final int SHOWN_MAX = 20;
+
+    /** The number of datasets that fit into one line. */
+    private static final int NAMED_MAX = 3;
 
     void print(RefreshResult result, String herd, List<String> repeat) {
         Console console = session.console();
@@ -65,15 +70,55 @@ public record RefreshScreen(Session session) {
             session.console().line("No pipeline writes a dataset.");
             return;
         }
+        printLines(datasets.stream().map(List::of).toList());
+    }
+
+    private void printLines(List<List<DatasetStatus>> lines) {
         Table table = new Table("HERD", "DATASET", "PARTITION", "STATE", "REASON");
-        datasets.forEach(it ->
-                table.row(
-                        it.herd(),
-                        shown(it.dataset()),
-                        shown(it.partition()),
-                        it.state().text() + (it.running() ? ", running" : ""),
-                        shown(it.reason())));
+        for (List<DatasetStatus> line : lines) {
+            DatasetStatus it = line.getFirst();
+            table.row(
+                    it.herd(),
+                    shown(names(line)),
+                    shown(it.partition()),
+                    it.state().text() + (it.running() ? ", running" : ""),
+                    shown(it.reason()));
+        }
         table.print(session.console().out(), "");
+    }
+
+    /** Names the first datasets of a line, without repeating their database or directory. */
+    static String names(List<DatasetStatus> line) {
+        List<String> uris = line.stream().map(DatasetStatus::dataset).distinct().toList();
+        String first = uris.getFirst();
+        String place = first.substring(0, first.lastIndexOf('/', first.length() - 2) + 1);
+        return first
+                + uris.stream()
+                        .limit(NAMED_MAX)
+                        .skip(1)
+                        .map(it ->
+                                ", " + (it.startsWith(place) ? it.substring(place.length()) : it))
+                        .collect(Collectors.joining())
+                + (uris.size() > NAMED_MAX ? " and " + (uris.size() - NAMED_MAX) + " more" : "");
+    }
+
+    /** Puts the datasets that have the same problem on one line, the most severe first. */
+    static List<List<DatasetStatus>> lines(List<DatasetStatus> datasets) {
+        return List.copyOf(
+                datasets.stream()
+                        .sorted(Comparator.comparing(DatasetStatus::state).reversed())
+                        .collect(
+                                Collectors.groupingBy(
+                                        it ->
+                                                List.of(
+                                                        it.herd(),
+                                                        it.partition(),
+                                                        it.state(),
+                                                        it.running(),
+                                                        it.reason()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()))
+                        .values());
     }
 
     /** Prints the most severe of the datasets that are not current; null means unknown. */
@@ -86,14 +131,11 @@ public record RefreshScreen(Session session) {
                             : "All datasets are current.");
             return;
         }
-        print(
-                datasets.stream()
-                        .sorted(Comparator.comparing(DatasetStatus::state).reversed())
-                        .limit(SHOWN_MAX)
-                        .toList());
-        if (datasets.size() > SHOWN_MAX) {
-            console.line(
-                    "and " + (datasets.size() - SHOWN_MAX) + " more; see 'runi datasets status'");
+        List<List<DatasetStatus>> lines = lines(datasets);
+        printLines(lines.stream().limit(SHOWN_MAX).toList());
+        long omitted = lines.stream().skip(SHOWN_MAX).mapToLong(List::size).sum();
+        if (omitted > 0) {
+            console.line("and " + omitted + " more; see 'runi datasets status'");
         }
         datasets.stream()
                 .filter(it -> (it.refreshable() || it.acceptable()) && !it.running())

@@ -6,7 +6,6 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.ConnectorTrait;
 import io.runink.service.ServiceError;
-import io.runink.service.history.RunGroup;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
 import io.runink.service.quarantine.QuarantineService.QuarantineGroup;
@@ -32,15 +31,12 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Counts the rejected rows of all runs by state. */
 public final class QuarantineCounter {
@@ -53,9 +49,6 @@ public final class QuarantineCounter {
     private final RowCounts total = new RowCounts();
     private final List<UnavailableQueue> gone = new ArrayList<>();
 
-    private final Map<String, OpenRows> open = new TreeMap<>();
-    private final Map<String, RowCounts> byRun = new HashMap<>();
-    private final Map<String, Set<String>> openRules = new HashMap<>();
     private final LaterRuns later;
 
     public QuarantineCounter(
@@ -67,27 +60,25 @@ public final class QuarantineCounter {
         this.by = Objects.requireNonNullElse(query.by(), RowGrouping.RUN);
     }
 
-    /** Returns the open rows of each selected run. */
+    /** Returns the open rows of each selected run, by the node that rejected them. */
     public List<OpenRows> openRows() {
-
+        List<OpenRows> open = new ArrayList<>();
         for (RunRecord run : rejecting()) {
+            OpenRowCounter counter = new OpenRowCounter(run, queue(run));
             try {
-                count(run);
+                open.addAll(
+                        counter.count(
+                                DeadLetterQueue.find(context.kernel(), run)
+                                        .filter(DeadLetterQueue::isCurrent)
+                                        .orElse(null),
+                                RejectingRun.of(context, storage, run).resolutions(),
+                                later.of(run)));
             } catch (RuninkException e) {
                 // The rows of a damaged queue count as open. Listing them reports the error.
-                open.put(
-                        run.run(),
-                        new OpenRows(
-                                run,
-                                queue(run).rows(),
-                                queue(run).byRule().keySet(),
-                                false,
-                                Set.of(),
-                                RunGroup.NEVER,
-                                Set.of()));
+                open.addAll(counter.allOpen());
             }
         }
-        return List.copyOf(open.values());
+        return open;
     }
 
     public QuarantineSummary summary() {
@@ -176,7 +167,6 @@ public final class QuarantineCounter {
                 && (current || BucketQueues.directory(run).isPresent())) {
             // All rows have one state, so the counts in the report save reading the queue.
             add(run, successors.state(1), queue(run).rows(), queue(run).byRule());
-            describe(run, successors, resolutions);
             return;
         }
         if (queue == null || !current) {
@@ -207,24 +197,6 @@ public final class QuarantineCounter {
                             rules);
                     return true;
                 });
-        describe(run, successors, resolutions);
-    }
-
-    private void describe(
-            RunRecord run, LaterRuns.Successors successors, RowResolutions resolutions) {
-        QuarantineGroup counts = byRun.getOrDefault(run.run(), new RowCounts()).group("");
-        open.put(
-                run.run(),
-                new OpenRows(
-                        run,
-                        counts.open(),
-                        openRules.getOrDefault(run.run(), Set.of()),
-                        successors.all() != null && counts.superseded() > 0,
-                        successors.byRow().stream()
-                                .flatMap(it -> Stream.ofNullable(it.loaded()))
-                                .collect(Collectors.toSet()),
-                        resolutions.lastWithdrawal(),
-                        successors.correcting()));
     }
 
     private void add(RunRecord run, RowState state, long all, Map<String, Long> byRule) {
@@ -234,10 +206,6 @@ public final class QuarantineCounter {
             return;
         }
         total.add(run, state, rows);
-        byRun.computeIfAbsent(run.run(), _ -> new RowCounts()).add(run, state, rows);
-        if (state == RowState.OPEN) {
-            openRules.computeIfAbsent(run.run(), _ -> new HashSet<>()).addAll(byRule.keySet());
-        }
         if (by != RowGrouping.RULE) {
             group(name(run)).add(run, state, rows);
             return;

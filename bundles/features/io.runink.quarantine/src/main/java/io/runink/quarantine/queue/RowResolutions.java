@@ -100,8 +100,9 @@ public record RowResolutions(List<Resolution> entries) {
         return withdrawals().anyMatch(it -> it.rows().has(row, Set.of()));
     }
 
-    Instant lastWithdrawal() {
+    Instant lastWithdrawal(long row) {
         return withdrawals()
+                .filter(it -> it.rows().has(row, Set.of()))
                 .map(it -> Instant.parse(it.reason().substring(WITHDRAWN.length())))
                 .reduce(RunGroup.NEVER, RunGroup::later);
     }

@@ -1,5 +1,7 @@
 package io.runink.refresh.rerun;
 
+import java.util.function.Predicate;
+import io.runink.refresh.state.Branch;
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.error.RuninkException;
@@ -58,6 +60,10 @@ public final class Refresh {
     private final Map<List<String>, RefreshStep> steps = new LinkedHashMap<>();
 
     private final Set<List<String>> selection = new HashSet<>();
+
+    /** The outputs of the selected jobs that the request does not need, by the keys of the jobs. */
+    private final Map<List<String>, Set<String>> unwanted = new HashMap<>();
+
     private final Set<String> earlierRuns = new HashSet<>();
     private final Set<List<String>> started = new HashSet<>();
 
@@ -87,8 +93,16 @@ public final class Refresh {
         if (!request.accept().isEmpty()) {
             assumeAccepted();
         }
-        List<Job> selected = new RefreshScope(context, snapshot).of(request);
-
+        RefreshScope scope = new RefreshScope(context, snapshot);
+        List<Job> selected = scope.of(request);
+        Set<Branch> needed = scope.branches(request);
+        selected.stream()
+                .flatMap(it -> it.branches().stream())
+                .filter(it -> !needed.contains(it))
+                .forEach(it ->
+                        unwanted.computeIfAbsent(it.job().key(), _ -> new HashSet<>())
+                                .addAll(it.written()));
+        snapshot = snapshot.limitedTo(this::wanted);
         Map<Job, Rerun> reruns = Rerun.ofAll(selected, snapshot);
         selected.forEach(it -> selection.add(it.key()));
         for (Job job : snapshot.states().keySet()) {
@@ -103,8 +117,12 @@ public final class Refresh {
         }
     }
 
-    private void assumeAccepted() {
+    private boolean wanted(Branch branch) {
+        Set<String> others = unwanted.isEmpty() ? null : unwanted.get(branch.job().key());
+        return others == null || !others.containsAll(branch.written());
+    }
 
+    private void assumeAccepted() {
         for (Job job : new RefreshScope(context, snapshot).acceptedBy(request)) {
             accepted.add(job.key());
             acceptances.put(Acceptances.of(job), planned);
@@ -205,37 +223,42 @@ public final class Refresh {
     public boolean advance() {
         // Two refreshes of this node must not both see a job as idle.
         synchronized (reader) {
-            snapshot = reader.read();
+            snapshot = reader.read().limitedTo(this::wanted);
             List<Job> jobs = jobs();
             jobs.forEach(this::allowReread);
-            long running =
-                    jobs.stream()
-                            .filter(it -> it.activity() == Job.Activity.RUNNING && awaited(it))
-                            .map(it -> it.footprint().step() == null ? it.key() : it.workflowKey())
-                            .distinct()
-                            .count();
-            Set<Job> ready =
-                    jobs.stream()
-                            .filter(this::ready)
-                            .collect(Collectors.toCollection(LinkedHashSet::new));
-            // The partitions of one deployment run in order, as in a backfill.
-            Set<String> busy =
-                    jobs.stream()
-                            .filter(it -> it.activity() == Job.Activity.RUNNING)
-                            .map(Refresh::pipeline)
-                            .collect(Collectors.toCollection(HashSet::new));
-            boolean deferred = false;
-            for (Job job : ready) {
-                Rerun rerun = Rerun.of(job, ready, snapshot);
-                if (running >= STARTED_MAX || busy.contains(pipeline(job))) {
-                    deferred = true;
-                } else if (rerun.confirmedBy(request.repeat(), snapshot) && start(rerun)) {
-                    busy.add(pipeline(job));
-                    running++;
-                }
-            }
-            return running > 0 || deferred;
+            // Any run of a writer can change a reader's input, so it goes first if it can run.
+            return advance(jobs, this::writersSettled) || advance(jobs, this::inputsSettled);
         }
+    }
+
+    private boolean advance(List<Job> jobs, Predicate<Job> unblocked) {
+        long running =
+                jobs.stream()
+                        .filter(it -> it.activity() == Job.Activity.RUNNING && awaited(it))
+                        .map(it -> it.footprint().step() == null ? it.key() : it.workflowKey())
+                        .distinct()
+                        .count();
+        Set<Job> ready =
+                jobs.stream()
+                        .filter(it -> ready(it) && unblocked.test(it))
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        // The partitions of one deployment run in order, as in a backfill.
+        Set<String> busy =
+                jobs.stream()
+                        .filter(it -> it.activity() == Job.Activity.RUNNING)
+                        .map(Refresh::pipeline)
+                        .collect(Collectors.toCollection(HashSet::new));
+        boolean deferred = false;
+        for (Job job : ready) {
+            Rerun rerun = Rerun.of(job, ready, snapshot);
+            if (running >= STARTED_MAX || busy.contains(pipeline(job))) {
+                deferred = true;
+            } else if (rerun.confirmedBy(request.repeat(), snapshot) && start(rerun)) {
+                busy.add(pipeline(job));
+                running++;
+            }
+        }
+        return running > 0 || deferred;
     }
 
     private boolean awaited(Job job) {
@@ -287,16 +310,32 @@ public final class Refresh {
         return snapshot.state(job).due()
                 && job.activity() == Job.Activity.IDLE
                 && !started.contains(job.key())
-                && newRun(job).filter(it -> !it.error().isEmpty()).isEmpty()
-                && snapshot.graph().upstream(job).stream().allMatch(this::settled);
+                && newRun(job).filter(it -> !it.error().isEmpty()).isEmpty();
+    }
+
+    private boolean writersSettled(Job job) {
+        return inputsSettled(job)
+                && snapshot.graph().upstream(job).stream()
+                        .allMatch(it -> !snapshot.state(it).pending() || hasRun(it));
+    }
+
+    /** Unlike {@link #writersSettled}, ignores the outputs that the job does not read. */
+    private boolean inputsSettled(Job job) {
+        Set<Job> earlier = new HashSet<>(snapshot.graph().upstream(job));
+        return job.branches().stream()
+                .filter(this::wanted)
+                .flatMap(it -> snapshot.graph().upstream(it).stream())
+                .allMatch(it ->
+                        !earlier.contains(it.job())
+                                || !snapshot.state(it).pending()
+                                || hasRun(it.job()));
     }
 
     /** A job whose input changes all the time is outdated again at once, so one run must do. */
-    private boolean settled(Job job) {
-        return !snapshot.state(job).pending()
-                || (started.contains(job.key())
-                        && job.activity() == Job.Activity.IDLE
-                        && newRun(job).filter(it -> it.error().isEmpty()).isPresent());
+    private boolean hasRun(Job job) {
+        return started.contains(job.key())
+                && job.activity() == Job.Activity.IDLE
+                && newRun(job).filter(it -> it.error().isEmpty()).isPresent();
     }
 
     private Optional<EndedRun> newRun(Job job) {

@@ -1,5 +1,6 @@
 package io.runink.refresh.rerun;
 
+import io.runink.refresh.state.Branch;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.lineage.DatasetName;
@@ -23,6 +24,12 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
 
     /** Returns the selected jobs in the order of their dependencies, including current ones. */
     List<Job> of(RefreshRequest request) {
+        Set<Job> selected = branches(request).stream().map(Branch::job).collect(Collectors.toSet());
+        return snapshot.states().keySet().stream().filter(selected::contains).toList();
+    }
+
+    /** Returns the branches that the request names, and those that they depend on. */
+    Set<Branch> branches(RefreshRequest request) {
         List<Job> visible = snapshot.visible(context, request.herd());
         for (String name : request.repeat()) {
             if (visible.stream().noneMatch(it -> it.definition().scenario().equals(name))) {
@@ -32,31 +39,39 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
             }
         }
         Predicate<String> dataset = dataset(request.dataset(), visible);
-        Set<Job> selected =
-                visible.stream()
+        Set<Job> jobs = new HashSet<>(visible);
+        List<Branch> ordered =
+                snapshot.branches().keySet().stream()
+                        .filter(it -> jobs.contains(it.job()))
+                        .toList();
+        Set<Branch> selected =
+                ordered.stream()
                         .filter(it ->
                                 request.dataset().isEmpty()
-                                        || it.footprint().written().stream().anyMatch(dataset))
+                                        || it.written().stream().anyMatch(dataset))
                         .collect(Collectors.toCollection(HashSet::new));
         if (!request.deployment().isEmpty()) {
             Deployment deployment =
                     DeploymentRequests.find(context, request.herd(), request.deployment())
                             .deployment();
             selected.removeIf(it ->
-                    !Deployment.key(it.definition().herd(), it.definition().deployment())
+                    !Deployment.key(
+                                    it.job().definition().herd(),
+                                    it.job().definition().deployment())
                             .equals(deployment.key()));
-            for (Job job : visible) {
-                if (!Collections.disjoint(selected, snapshot.graph().upstream(job))) {
-                    selected.add(job);
+            for (Branch branch : ordered) {
+                if (!Collections.disjoint(selected, snapshot.graph().upstream(branch))) {
+                    selected.add(branch);
                 }
             }
         }
-        for (Job job : visible.reversed()) {
-            if (selected.contains(job)) {
-                selected.addAll(snapshot.graph().upstream(job));
+        for (Branch branch : ordered.reversed()) {
+            if (selected.contains(branch)) {
+                selected.addAll(snapshot.graph().upstream(branch));
             }
         }
-        return visible.stream().filter(selected::contains).toList();
+        selected.removeIf(it -> !jobs.contains(it.job()));
+        return selected;
     }
 
     /** Returns the selected jobs that have missed rows, and that the request accepts. */

@@ -16,16 +16,16 @@ final class Arrivals {
 
     private final JobGraph graph;
     private final Gaps gaps;
-    private final Predicate<Job> lacking;
+    private final Predicate<Branch> lacking;
     private final Job reader;
-    private final Map<Job, Instant> known = new HashMap<>();
+    private final Map<Branch, Instant> known = new HashMap<>();
 
     /**
      * Creates the view of a reader.
      *
-     * @param lacking whether a job still lacks rows
+     * @param lacking whether a branch still lacks rows
      */
-    Arrivals(JobGraph graph, Gaps gaps, Predicate<Job> lacking, Job reader) {
+    Arrivals(JobGraph graph, Gaps gaps, Predicate<Branch> lacking, Job reader) {
         this.graph = graph;
         this.gaps = gaps;
         this.lacking = lacking;
@@ -37,41 +37,41 @@ final class Arrivals {
      * and {@link RunGroup#NEVER} if no partition writes any.
      */
     Instant of(JobGraph.Edge edge) {
-        Job writer = edge.writer();
+        Branch writer = edge.writer();
         Footprint.Input input = edge.input();
         if (input == null || input.reference() != Footprint.Reference.NONE) {
             return RunGroup.NEVER;
         }
-        if (writer.definition().partition().isEmpty()
-                || (writer.shared != null && !input.partitioned())) {
+        if (writer.job.definition().partition().isEmpty()
+                || (writer.shared() != null && !input.partitioned())) {
             return through(writer.representative());
         }
-        if (!writer.footprint().overlaps(reader.footprint())) {
+        if (!writer.footprint.overlaps(reader.footprint())) {
             return RunGroup.NEVER;
         }
         return lacking.test(writer) ? StateRules.OPEN : edge.changed();
     }
 
-    private Instant through(Job job) {
+    private Instant through(Branch branch) {
         // The preliminary value ends a cycle.
-        Instant earlier = known.putIfAbsent(job, RunGroup.NEVER);
+        Instant earlier = known.putIfAbsent(branch, RunGroup.NEVER);
         if (earlier != null) {
             return earlier;
         }
         List<DeferredRows> inputs =
-                graph.edges(job).stream()
+                graph.edges(branch).stream()
                         .flatMap(it -> Stream.ofNullable(it.input()))
                         .distinct()
-                        .map(it -> DeferredRows.of(job, it))
+                        .map(it -> DeferredRows.of(branch.job, it))
                         .toList();
         Instant available =
-                graph.edges(job).stream().map(this::of).reduce(RunGroup.NEVER, RunGroup::later);
+                graph.edges(branch).stream().map(this::of).reduce(RunGroup.NEVER, RunGroup::later);
         // Unless a partition wrote them, deferred rows may belong to any period.
         Instant written =
-                graph.edges(job).stream()
+                graph.edges(branch).stream()
                                 .allMatch(it ->
-                                        it.writer().definition().partition().isEmpty()
-                                                || it.writer().shared != null)
+                                        it.writer().job.definition().partition().isEmpty()
+                                                || it.writer().shared() != null)
                         ? inputs.stream()
                                 .map(it -> it.deferringAt(reader.firstRead()))
                                 .reduce(available, RunGroup::later)
@@ -84,11 +84,11 @@ final class Arrivals {
                         .map(it -> it.after(written))
                         .reduce(RunGroup.NEVER, RunGroup::later);
         Instant arrived =
-                gaps.missed(job).stream()
+                gaps.missed(branch).stream()
                         .filter(it -> it.period().until().equals(available))
                         .map(it -> it.gap().until())
                         .reduce(read, RunGroup::later);
-        known.put(job, arrived);
+        known.put(branch, arrived);
         return arrived;
     }
 }

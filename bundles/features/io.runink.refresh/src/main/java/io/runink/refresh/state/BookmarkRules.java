@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides which changes of one input a reader's bookmark may have passed. Has no side effects. */
-record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
+record BookmarkRules(Branch branch, JobGraph.Edge edge, Footprint.Input input) {
+
+    Job reader() {
+        return branch.job;
+    }
 
     /** Returns the rows that the reader has missed because of a gap that has ended, if any. */
     Optional<MissedRows> repaired(Period gap) {
@@ -17,8 +21,8 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
         }
         BookmarkUse use = use();
         boolean passed;
-        if (edge.frozen() && reader.leavesToLatest(input)) {
-            passed = reader.ranDuring(gap);
+        if (edge.frozen() && reader().leavesToLatest(input)) {
+            passed = reader().ranDuring(gap);
         } else if (input.needsRereadAfterRepair()) {
             // A correction can also move a row behind a bookmark that is older than the gap.
             passed = use.first().isBefore(gap.until()) && !use.last().isBefore(gap.from());
@@ -37,9 +41,9 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
         boolean passed =
                 input.byWatermark()
                         && !period.until().equals(StateRules.OPEN)
-                        && concerns(edge.writer())
+                        && concerns(edge.writer().job)
                         && use().ranDuring(period)
-                        && edge.writer().footprint().suppliesWatermark(input);
+                        && edge.writer().footprint.suppliesWatermark(input);
         return passed
                 ? Optional.of(missed(period, " has late rows that its bookmark may have passed"))
                 : Optional.empty();
@@ -59,40 +63,40 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                 separable(),
                 imminent,
                 use().rereadAfter(rewrite.until()),
-                reader.acceptedAfter(read));
+                reader().acceptedAfter(read));
     }
 
     /** Returns the change of the own reference data of a superseded partition, if any. */
     Optional<MissedRows> changed() {
         return input.partitioned()
-                        && reader.leavesToLatest(input)
-                        && edge.changed().isAfter(reader.firstRead())
+                        && reader().leavesToLatest(input)
+                        && edge.changed().isAfter(reader().firstRead())
                 ? Optional.of(
                         missed(
-                                new Period(reader.firstRead(), edge.changed()),
+                                new Period(reader().firstRead(), edge.changed()),
                                 " has changed since its rows were built"))
                 : Optional.empty();
     }
 
     /** Returns when the reader, or a partition that shares its bookmark, received a change. */
     Instant received(Instant written) {
-        return DeferredRows.of(reader, input).after(written);
+        return DeferredRows.of(reader(), input).after(written);
     }
 
     /** A partition that has its own bookmark reads only the rows of its period. */
     private boolean concerns(Job writer) {
-        if (reader.built().isEmpty() || edge.frozen()) {
+        if (reader().built().isEmpty() || edge.frozen()) {
             return false;
         }
         return !input.ownBookmark()
                 || input.partitioned()
                 || writer.definition().partition().isEmpty()
-                || reader.footprint().overlaps(writer.footprint());
+                || reader().footprint().overlaps(writer.footprint());
     }
 
     /** An upsert keeps the generated value of a row that it corrects; an insert gets a new one. */
     private boolean passesOldRows() {
-        Footprint writer = edge.writer().footprint();
+        Footprint writer = edge.writer().footprint;
         return input.byWatermark()
                 && (writer.suppliesWatermark(input)
                         || writer.outputs().stream()
@@ -100,9 +104,10 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
     }
 
     private BookmarkUse use() {
-        return reader.shared != null && input.followsSharedBookmark() && !input.partitioned()
-                ? reader.shared
-                : BookmarkUse.of(List.of(reader));
+        BookmarkUse shared = branch.shared();
+        return shared != null && input.followsSharedBookmark() && !input.partitioned()
+                ? shared
+                : BookmarkUse.of(List.of(reader()));
     }
 
     private MissedRows missed(Period period, String reason) {
@@ -112,14 +117,14 @@ record BookmarkRules(Job reader, JobGraph.Edge edge, Footprint.Input input) {
                 input.needsRereadAfterRepair() && separable(),
                 false,
                 use().rereadAfter(period.until()),
-                reader.acceptedAfter(period.until()));
+                reader().acceptedAfter(period.until()));
     }
 
     /** Returns false if a reread would write the rows of all partitions to one of them. */
     private boolean separable() {
-        return reader.shared == null
+        return branch.shared() == null
                 || (input.followsSharedBookmark()
-                        ? reader.footprint().upsertsSharedOutputs()
-                        : !reader.superseded());
+                        ? reader().footprint().upsertsSharedOutputs()
+                        : !reader().superseded());
     }
 }

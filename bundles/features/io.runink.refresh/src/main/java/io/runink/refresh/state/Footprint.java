@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import java.util.Optional;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
@@ -70,6 +71,20 @@ public record Footprint(
             boolean incremental,
             boolean ownBookmark,
             Reference reference) {
+
+        /** Returns it as the input of an output that does not combine it with new rows. */
+        Input alone() {
+            return reference == Reference.NONE
+                    ? this
+                    : new Input(
+                            source,
+                            uri,
+                            traits,
+                            partitioned,
+                            incremental,
+                            ownBookmark,
+                            Reference.NONE);
+        }
 
         /** Returns whether a bookmark may have passed the rows that a repair of it affects. */
         boolean needsRereadAfterRepair() {
@@ -148,7 +163,19 @@ public record Footprint(
             String uri,
             boolean partitioned,
             WriteEffect effect,
-            List<Field> columns) {}
+            List<Field> columns,
+            Route route) {
+
+        /** Describes an output that may depend on all inputs. */
+        Output(
+                String node,
+                String uri,
+                boolean partitioned,
+                WriteEffect effect,
+                List<Field> columns) {
+            this(node, uri, partitioned, effect, columns, Route.UNKNOWN);
+        }
+    }
 
     /** Describes a run whose DAG is no longer stored, from the outputs that it reported. */
     static Footprint reported(Map<String, String> outputs) {
@@ -175,7 +202,11 @@ public record Footprint(
     }
 
     /** Resolves the datasets of a definition, given its DAG as it was compiled. */
-    static Footprint of(ServiceContext context, RunDefinition definition, Dag compiled) {
+    static Footprint of(
+            ServiceContext context,
+            RunDefinition definition,
+            Dag compiled,
+            Map<String, Route> routes) {
         DatasetUris uris = new DatasetUris(context.at(Path.of(definition.workspace())));
         Dag dag = definition.bindings().effective(compiled);
         List<String> keys = new ArrayList<>();
@@ -216,7 +247,7 @@ public record Footprint(
         }
         return new Footprint(
                 List.copyOf(inputs),
-                outputs(dag, task, uris, keys, plugins),
+                outputs(dag, task, uris, keys, plugins, routes),
                 // Binding parameters removes the step.
                 compiled.policy().step(),
                 task != null && !task.builtIn() && !task.idempotent(),
@@ -254,7 +285,8 @@ public record Footprint(
             @Nullable TaskNode task,
             DatasetUris uris,
             List<String> keys,
-            Plugins plugins) {
+            Plugins plugins,
+            Map<String, Route> routes) {
         List<Output> outputs = new ArrayList<>();
         if (task != null) {
             task.values(TaskNode.WRITES)
@@ -279,8 +311,39 @@ public record Footprint(
                                                 plugins.schemes()),
                                         keys.stream().anyMatch(it.uri()::contains),
                                         WriteEffect.of(it, plugins),
-                                        dag.contract(it.contract()).fields())));
+                                        dag.contract(it.contract()).fields(),
+                                        routes.getOrDefault(it.name(), Route.UNKNOWN))));
         return List.copyOf(outputs);
+    }
+
+    /** Returns a copy with other datasets. */
+    Footprint with(List<Input> read, List<Output> written) {
+        return new Footprint(
+                read,
+                written,
+                step,
+                unsafeTask,
+                approval,
+                stepUsesPartition,
+                firstHour,
+                lastHour,
+                task);
+    }
+
+    Optional<Output> output(String uri) {
+        for (Output output : outputs) {
+            if (output.uri().equals(uri)) {
+                return Optional.of(output);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns its output with the URI of another version's output, or else with the same sink. */
+    Optional<Output> counterpart(Output other) {
+        return output(other.uri())
+                .or(() ->
+                        outputs.stream().filter(it -> it.node().equals(other.node())).findFirst());
     }
 
     /** Returns the URIs of the outputs. */

@@ -13,6 +13,7 @@ import java.util.Set;
 /** Caches DAGs and footprints from one evaluation to the next. Not safe for concurrent use. */
 final class Footprints {
     private final Map<String, Dag> dags = new HashMap<>();
+    private final Map<String, Map<String, Route>> routes = new HashMap<>();
     private Map<RunDefinition, Footprint> previous = Map.of();
     private Map<RunDefinition, Footprint> used = new HashMap<>();
     private final Set<String> deployed = new HashSet<>();
@@ -37,7 +38,19 @@ final class Footprints {
                         .or(() -> Optional.ofNullable(used.get(definition)))
                         .or(() ->
                                 dag(context, definition.dag())
-                                        .map(it -> Footprint.of(context, definition, it)));
+                                        .map(it ->
+                                                Footprint.of(
+                                                        context,
+                                                        definition,
+                                                        it,
+                                                        routes.computeIfAbsent(
+                                                                definition.dag(),
+                                                                digest ->
+                                                                        Route.of(
+                                                                                it,
+                                                                                digest,
+                                                                                context
+                                                                                        .plugins())))));
         found.ifPresent(it -> used.put(definition, it));
         return found;
     }
@@ -47,6 +60,7 @@ final class Footprints {
         previous = used;
         used = new HashMap<>();
         dags.keySet().retainAll(deployed);
+        routes.keySet().retainAll(deployed);
         deployed.clear();
     }
 }

@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import java.util.Objects;
+import io.runink.service.history.EndedRun;
+import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
@@ -13,34 +16,37 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** Follows repairs downstream. A gap is a period in which a job's outputs lacked repaired rows. */
+/**
+ * Follows repairs downstream. A gap is a period in which a branch's outputs lacked repaired rows.
+ */
 final class Gaps {
 
-    private final Map<Job, Set<Period>> gaps = new HashMap<>();
+    private final Map<Branch, Set<Period>> gaps = new HashMap<>();
 
     /** The gaps that ended without a write of the job: through another partition, or a user. */
-    private final Map<Job, Set<Period>> endedElsewhere = new HashMap<>();
+    private final Map<Branch, Set<Period>> endedElsewhere = new HashMap<>();
 
-    private final Map<Job, List<MissedRows>> missed = new HashMap<>();
+    private final Map<Branch, List<MissedRows>> missed = new HashMap<>();
 
-    /** The periods in which a job's outputs lacked rows that an upstream job wrote out of order. */
-    private final Map<Job, Set<Period>> late = new HashMap<>();
+    /**
+     * The periods in which a branch's outputs lacked rows that an upstream job wrote out of order.
+     */
+    private final Map<Branch, Set<Period>> late = new HashMap<>();
 
     /** The periods at whose end a repair or a repetition wrote rows that readers had seen. */
-    private final Map<Job, Set<Period>> rewritten = new HashMap<>();
+    private final Map<Branch, Set<Period>> rewritten = new HashMap<>();
 
     Gaps(JobGraph graph) {
-        graph.ordered().forEach(it -> add(it, graph.edges(it)));
+        graph.orderedBranches().forEach(it -> add(it, graph.edges(it)));
     }
 
     /** Returns the gaps of an input. */
     Set<Period> of(JobGraph.Edge edge) {
-        Job writer = edge.writer();
+        Branch writer = edge.writer();
         Set<Period> all = new HashSet<>(gaps.getOrDefault(writer, Set.of()));
         Footprint.Input input = edge.input();
         // A row that was ahead of the writer's bookmark is also ahead of the reader's.
-        if (input != null
-                && writer.footprint().inputs().stream().allMatch(input::sharesWatermark)) {
+        if (input != null && writer.footprint.inputs().stream().allMatch(input::sharesWatermark)) {
             writer.reloaded.forEach((period, reload) -> {
                 if (!reload.rewound()) {
                     all.remove(period);
@@ -50,9 +56,11 @@ final class Gaps {
         return all;
     }
 
-    /** Returns the changes that a job's bookmarks have passed, including those corrected since. */
-    List<MissedRows> missed(Job job) {
-        return missed.getOrDefault(job, List.of());
+    /**
+     * Returns the changes that a branch's bookmarks have passed, including those corrected since.
+     */
+    List<MissedRows> missed(Branch branch) {
+        return missed.getOrDefault(branch, List.of());
     }
 
     /** Returns whether the end of a gap may have changed an input without a run of its writer. */
@@ -60,48 +68,50 @@ final class Gaps {
         return endedElsewhere.getOrDefault(edge.writer(), Set.of()).contains(gap);
     }
 
-    private void add(Job job, List<JobGraph.Edge> edges) {
-        entry(gaps, job).addAll(repairedAtSource(job));
-        job.versions.stream()
-                .map(Job.Version::runs)
-                .filter(it -> it.definition().replay())
-                .forEach(it -> it.periods().from(Instant.MIN).forEach(entry(gaps, job)::add));
-        entry(endedElsewhere, job).addAll(job.reloaded.keySet());
-        job.rejecting.keySet().stream()
-                .filter(it -> job.rejected.containsKey(it.run()))
-                .forEach(it -> entry(gaps, job).add(new Period(it.from(), StateRules.OPEN)));
-        withdrawn(job).forEach(it -> addMissed(job, it, it.gap()));
+    private void add(Branch branch, List<JobGraph.Edge> edges) {
+        entry(gaps, branch).addAll(repairedAtSource(branch));
+        entry(gaps, branch).addAll(branch.history.replays());
+        entry(endedElsewhere, branch).addAll(branch.reloaded.keySet());
+        branch.history.rejections().stream()
+                .filter(it -> it.rows() > 0)
+                .forEach(it ->
+                        entry(gaps, branch).add(new Period(ended(it).from(), StateRules.OPEN)));
+        withdrawn(branch).forEach(it -> addMissed(branch, it, it.gap()));
         for (JobGraph.Edge edge : edges) {
             Footprint.Input input = edge.input();
             if (input != null) {
-                BookmarkRules rules = new BookmarkRules(job, edge, input);
+                BookmarkRules rules = new BookmarkRules(branch, edge, input);
                 of(edge).forEach(it -> followRepair(rules, it));
-                if (input.byWatermark() || passesOn(job, input)) {
+                if (input.byWatermark() || passesOn(branch, input)) {
                     late(edge, input).forEach(it -> followLate(rules, it));
                 }
-                if (input.byChange(edge.writer().footprint())) {
+                if (input.byChange(edge.writer().footprint)) {
                     List.copyOf(entry(rewritten, edge.writer()))
                             .forEach(it -> followRewrite(rules, it));
                 }
-                rules.changed().ifPresent(it -> addMissed(job, it, it.gap()));
+                rules.changed().ifPresent(it -> addMissed(branch, it, it.gap()));
             }
         }
-        if (job.footprint().appends() && readsInbox(job, edges)) {
-            addRepeatedFiles(job);
+        if (branch.footprint.appends() && readsInbox(branch, edges)) {
+            addRepeatedFiles(branch);
         }
-        entry(gaps, job).addAll(entry(endedElsewhere, job));
-        Instant first = job.shared == null ? job.firstRead() : job.shared.first();
-        Instant built = job.shared == null ? job.firstBuildAfter(first) : first;
-        rewrites(job)
+        entry(gaps, branch).addAll(entry(endedElsewhere, branch));
+        BookmarkUse shared = branch.shared();
+        Instant first = shared == null ? branch.job.firstRead() : shared.first();
+        Instant built = shared == null ? branch.job.firstBuildAfter(first) : first;
+        rewrites(branch)
                 .filter(built::isBefore)
-                .forEach(it -> entry(rewritten, job).add(new Period(first, it)));
+                .forEach(it -> entry(rewritten, branch).add(new Period(first, it)));
     }
 
     /** A refresh must not rebuild such outputs, because files of an inbox are often archived. */
-    private void addRepeatedFiles(Job job) {
-        BookmarkUse use = job.bookmarkUse();
+    private void addRepeatedFiles(Branch branch) {
+        BookmarkUse use = branch.job.bookmarkUse();
         for (Period run :
-                job.regular().flatMap(it -> it.irregular().repeated().from(Instant.MIN)).toList()) {
+                branch.job
+                        .regular()
+                        .flatMap(it -> it.irregular().repeated().from(Instant.MIN))
+                        .toList()) {
             MissedRows rows =
                     new MissedRows(
                             run,
@@ -109,40 +119,47 @@ final class Gaps {
                             false,
                             false,
                             use.rereadAfter(run.until()),
-                            job.acceptedAfter(run.until()));
-            addMissed(job, rows, rows.gap());
-            entry(gaps, job).add(rows.gap());
+                            branch.job.acceptedAfter(run.until()));
+            addMissed(branch, rows, rows.gap());
+            entry(gaps, branch).add(rows.gap());
         }
     }
 
     /** The files that a pipeline replaces are left to {@link #rewrites}. */
-    private static boolean readsInbox(Job job, List<JobGraph.Edge> edges) {
-        return job.footprint().inputs().stream()
+    private static boolean readsInbox(Branch branch, List<JobGraph.Edge> edges) {
+        return branch.footprint.inputs().stream()
                 .filter(Footprint.Input::newFiles)
                 .anyMatch(input ->
                         edges.stream().noneMatch(it -> it.replaced() && input.equals(it.input())));
     }
 
     /** The regular runs of a pipeline without partitions rewrite its rows by design. */
-    private Stream<Instant> rewrites(Job job) {
-        if (job.footprint().hasBookmark()) {
+    private Stream<Instant> rewrites(Branch branch) {
+        if (branch.footprint.hasBookmark()) {
             return Stream.concat(
-                    job.regular().flatMap(it -> it.rewinds().from(Instant.MIN)).map(Period::until),
-                    missed(job).stream().filter(MissedRows::wasAccepted).map(MissedRows::accepted));
+                    branch.job
+                            .regular()
+                            .flatMap(it -> it.rewinds().from(Instant.MIN))
+                            .map(Period::until),
+                    missed(branch).stream()
+                            .filter(MissedRows::wasAccepted)
+                            .map(MissedRows::accepted));
         }
-        Stream<Instant> ends = entry(gaps, job).stream().map(Period::until);
-        return job.definition().partition().isEmpty()
+        Stream<Instant> ends = entry(gaps, branch).stream().map(Period::until);
+        return branch.job.definition().partition().isEmpty()
                 ? ends
                 : Stream.concat(
                         ends,
-                        job.regular()
-                                .flatMap(it -> it.periods().from(job.firstRead().plusNanos(1)))
+                        branch.job
+                                .regular()
+                                .flatMap(it ->
+                                        it.periods().from(branch.job.firstRead().plusNanos(1)))
                                 .map(Period::until));
     }
 
     private void followRewrite(BookmarkRules rules, Period rewrite) {
-        Job job = rules.reader();
-        BookmarkUse use = job.bookmarkUse();
+        Branch branch = rules.branch();
+        BookmarkUse use = branch.job.bookmarkUse();
         if (rewrite.until().equals(StateRules.OPEN)
                 || !use.ranDuring(rewrite)
                 || !rewrote(rules.edge(), rewrite.until())) {
@@ -150,56 +167,58 @@ final class Gaps {
         }
         // If such a source has been read since, nothing was rewritten.
         boolean refused = rules.input().refusesRewrites() && use.last().isBefore(rewrite.until());
-        if (job.footprint().appends() || refused) {
+        if (branch.footprint.appends() || refused) {
             MissedRows rows = rules.duplicated(rewrite);
             Period gap = new Period(rewrite.until(), rows.gap().until());
-            addMissed(job, rows, gap);
-            entry(gaps, job).add(gap);
+            addMissed(branch, rows, gap);
+            entry(gaps, branch).add(gap);
         } else {
-            entry(rewritten, job).add(new Period(rewrite.from(), rules.received(rewrite.until())));
+            entry(rewritten, branch)
+                    .add(new Period(rewrite.from(), rules.received(rewrite.until())));
         }
     }
 
     /** A replay rebuilds only the outputs that are replaced, and a run may change nothing. */
     private static boolean rewrote(JobGraph.Edge edge, Instant end) {
-        Job writer = edge.writer();
-        return writer.accepted.contains(end)
-                || writer.shared != null
-                || (!edge.changed().isBefore(end) && (edge.replaced() || writer.builtAt(end)));
+        Branch writer = edge.writer();
+        return writer.job.accepted.contains(end)
+                || writer.shared() != null
+                || (!edge.changed().isBefore(end) && (edge.replaced() || writer.job.builtAt(end)));
     }
 
     /** A gap in an input lasts in the outputs until a run has read the repaired rows. */
     private void followRepair(BookmarkRules rules, Period gap) {
-        Job job = rules.reader();
+        Branch branch = rules.branch();
         MissedRows rows = rules.repaired(gap).orElse(null);
         if (rows != null) {
-            addMissed(job, rows, rows.gap());
-            entry(gaps, job).add(rows.gap());
-        } else if (job.leavesToLatest(rules.input()) && job.ranDuring(gap)) {
-            entry(endedElsewhere, job).add(new Period(gap.from(), rules.received(gap.until())));
-        } else if (job.applies(rules.input()) || job.ranDuring(gap)) {
-            Instant received = new DeferredRows(List.of(job), rules.input()).after(gap.until());
-            entry(gaps, job).add(new Period(gap.from(), received));
+            addMissed(branch, rows, rows.gap());
+            entry(gaps, branch).add(rows.gap());
+        } else if (branch.job.leavesToLatest(rules.input()) && branch.job.ranDuring(gap)) {
+            entry(endedElsewhere, branch).add(new Period(gap.from(), rules.received(gap.until())));
+        } else if (branch.job.applies(rules.input()) || branch.job.ranDuring(gap)) {
+            Instant received =
+                    new DeferredRows(List.of(branch.job), rules.input()).after(gap.until());
+            entry(gaps, branch).add(new Period(gap.from(), received));
         }
     }
 
     /** Late rows are not repairs, so they do not concern partitions that use them as reference. */
     private void followLate(BookmarkRules rules, Period period) {
-        Job job = rules.reader();
+        Branch branch = rules.branch();
         MissedRows rows = rules.late(period).orElse(null);
         if (rows != null) {
-            addMissed(job, rows, new Period(rows.gap().until(), rows.gap().until()));
-            entry(late, job).add(rows.gap());
-        } else if (passesOn(job, rules.input()) && job.bookmarkUse().ranDuring(period)) {
-            entry(late, job).add(new Period(period.from(), rules.received(period.until())));
+            addMissed(branch, rows, new Period(rows.gap().until(), rows.gap().until()));
+            entry(late, branch).add(rows.gap());
+        } else if (passesOn(branch, rules.input()) && branch.job.bookmarkUse().ranDuring(period)) {
+            entry(late, branch).add(new Period(period.from(), rules.received(period.until())));
         }
     }
 
     /** Returns whether the next run of a job writes the rows of any period that an input gains. */
-    private static boolean passesOn(Job job, Footprint.Input input) {
+    private static boolean passesOn(Branch branch, Footprint.Input input) {
         return input.reference() == Footprint.Reference.NONE
-                && !job.footprint().selectsPeriod(input)
-                && !job.past;
+                && !branch.footprint.selectsPeriod(input)
+                && !branch.job.past;
     }
 
     /**
@@ -207,75 +226,80 @@ final class Gaps {
      * failure or a delay.
      */
     private Set<Period> late(JobGraph.Edge edge, Footprint.Input input) {
-        Job writer = edge.writer();
+        Branch writer = edge.writer();
         Set<Period> all = new HashSet<>(entry(late, writer));
-        Instant restarted = writer.rewound();
+        Instant restarted = writer.job.rewound();
         if (edge.changed().isAfter(restarted) && restarted.isAfter(RunGroup.NEVER)) {
-            Instant first = writer.bookmarkUse().first();
+            Instant first = writer.job.bookmarkUse().first();
             if (first.isBefore(restarted)) {
-                all.add(new Period(first, writer.firstBuildAfter(restarted)));
+                all.add(new Period(first, writer.job.firstBuildAfter(restarted)));
             }
         }
         // A bookmark with a lag follows the clock, so it advances while no rows arrive.
-        writer.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
-        writer.footprint().inputs().stream()
+        writer.job.outages().filter(it -> !edge.changed().isBefore(it.until())).forEach(all::add);
+        writer.footprint.inputs().stream()
                 .filter(Footprint.Input::incremental)
-                .forEach(it -> all.addAll(DeferredRows.delays(writer, it, input)));
-        if (writer.overtaken.isBefore(edge.changed())) {
-            all.add(new Period(writer.overtaken, edge.changed()));
+                .forEach(it -> all.addAll(DeferredRows.delays(writer.job, it, input)));
+        if (writer.job.overtaken.isBefore(edge.changed())) {
+            all.add(new Period(writer.job.overtaken, edge.changed()));
         }
         return all;
     }
 
-    private void addMissed(Job job, MissedRows rows, Period gap) {
-        missed.computeIfAbsent(job, _ -> new ArrayList<>()).add(rows);
-        if (rows.wasAccepted() || job.superseded()) {
-            entry(endedElsewhere, job).add(gap);
+    private void addMissed(Branch branch, MissedRows rows, Period gap) {
+        missed.computeIfAbsent(branch, _ -> new ArrayList<>()).add(rows);
+        if (rows.wasAccepted() || branch.superseded()) {
+            entry(endedElsewhere, branch).add(gap);
         }
     }
 
-    private static Set<Period> entry(Map<Job, Set<Period>> periods, Job job) {
-        return periods.computeIfAbsent(job, _ -> new HashSet<>());
+    private static Set<Period> entry(Map<Branch, Set<Period>> periods, Branch branch) {
+        return periods.computeIfAbsent(branch, _ -> new HashSet<>());
     }
 
-    private static List<MissedRows> withdrawn(Job job) {
+    private static List<MissedRows> withdrawn(Branch branch) {
         // The latest partition rereads for all that share its bookmark.
+        BookmarkUse shared = branch.shared();
         Instant at =
-                job.shared == null || job.superseded()
-                        ? job.withdrawn
-                        : job.shared.jobs().stream()
-                                .map(it -> it.withdrawn)
+                shared == null || branch.superseded()
+                        ? branch.history.withdrawn()
+                        : shared.jobs().stream()
+                                .map(it -> branch.in(it).history.withdrawn())
                                 .reduce(RunGroup.NEVER, RunGroup::later);
-        if (at.equals(RunGroup.NEVER) || !job.footprint().hasBookmark()) {
+        if (at.equals(RunGroup.NEVER) || !branch.footprint.hasBookmark()) {
             return List.of();
         }
-        BookmarkUse use = job.bookmarkUse();
+        BookmarkUse use = branch.job.bookmarkUse();
         return List.of(
                 new MissedRows(
                         new Period(at, at),
                         StateRules.WITHDRAWN,
-                        job.shared == null || job.footprint().upsertsSharedOutputs(),
+                        shared == null || branch.job.footprint().upsertsSharedOutputs(),
                         false,
                         use.rereadAfter(at),
-                        job.acceptedAfter(at)));
+                        branch.job.acceptedAfter(at)));
     }
 
     /** A run that reads rejected rows again and rejects fewer may have loaded some of them. */
-    private static Set<Period> repairedAtSource(Job job) {
+    private static Set<Period> repairedAtSource(Branch branch) {
         Map<Instant, Long> counts = new HashMap<>();
-        job.rejecting.keySet().forEach(it -> counts.put(it.until(), it.rejected()));
+        branch.history
+                .rejections()
+                .forEach(it -> counts.merge(ended(it).until(), it.rejected(), Long::sum));
         Map<Instant, Instant> starts = new HashMap<>();
-        job.rejecting.forEach((run, superseded) -> {
-            if (superseded) {
-                job.regular()
+        for (QuarantineService.OpenRows rows : branch.history.rejections()) {
+            if (rows.superseded()) {
+                EndedRun run = ended(rows);
+                long rejected = counts.getOrDefault(run.until(), 0L);
+                branch.job
+                        .regular()
                         .flatMap(it ->
                                 it.periods()
                                         .from(run.from())
                                         .map(Period::until)
                                         .filter(end ->
                                                 end.isAfter(run.until())
-                                                        && counts.getOrDefault(end, 0L)
-                                                                < run.rejected())
+                                                        && counts.getOrDefault(end, 0L) < rejected)
                                         .limit(1))
                         .min(Comparator.naturalOrder())
                         .ifPresent(it ->
@@ -284,9 +308,13 @@ final class Gaps {
                                         run.from(),
                                         BinaryOperator.minBy(Comparator.naturalOrder())));
             }
-        });
+        }
         Set<Period> found = new HashSet<>();
         starts.forEach((until, from) -> found.add(new Period(from, until)));
         return found;
+    }
+
+    private static EndedRun ended(QuarantineService.OpenRows rows) {
+        return EndedRun.of(rows.run(), Objects.requireNonNull(rows.run().report()));
     }
 }

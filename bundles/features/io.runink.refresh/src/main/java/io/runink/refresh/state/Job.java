@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import java.util.HashSet;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.run.RunRecord;
 import io.runink.api.scenario.WorkflowStep;
@@ -13,7 +14,6 @@ import io.runink.service.run.RunDefinition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -31,12 +30,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of one scenario, with all runs that have built it. It is the unit that has a state,
- * and that a refresh runs. Only the evaluation that creates a job changes it.
+ * One partition of one scenario, with all runs that have built it. It is the unit that a refresh
+ * runs, whereas its {@link Branch}es have the states. Only the evaluation that creates a job
+ * changes it.
  */
 public final class Job {
     /** The runs of one definition, with the datasets that they used. */
     record Version(RunGroup runs, Footprint footprint) {}
+
+    /** The rows that one node of a run has rejected, with the datasets of that run. */
+    record Rejection(QuarantineService.OpenRows rows, Footprint footprint) {
+
+        /** Returns the route that an output had in that run, if it had any. */
+        Route route(Footprint.Output output) {
+            return footprint.counterpart(output).orElse(output).route();
+        }
+    }
 
     /** Whether a job has an unfinished run. */
     public enum Activity {
@@ -79,26 +88,22 @@ public final class Job {
     /** Why its latest run could not be created; empty if it could. */
     String refusal = "";
 
-    /** The runs that have open rejected rows. */
-    final SortedMap<String, Long> rejected = new TreeMap<>();
+    final List<Rejection> rejections = new ArrayList<>();
 
-    /** The completed runs that rejected rows, and whether a later run has read those again. */
-    final Map<EndedRun, Boolean> rejecting = new HashMap<>();
+    /** The rejected rows whose corrections its runs may have applied. */
+    final List<Rejection> corrections = new ArrayList<>();
+
+    /** The groups of its outputs, which {@link JobGraph} sets. */
+    List<Branch> branches = List.of();
 
     /** Whether it was retired because its datasets now belong to another pipeline. */
     boolean replaced;
 
-    /** The URI of a file that its last run wrote and that no longer exists; empty for none. */
-    String deleted = "";
-
-    /** The periods in which rows were missing until a later run loaded their keys. */
-    final Map<Period, QuarantineService.Reload> reloaded = new HashMap<>();
+    /** The URIs of the files that its last run wrote and that no longer exist. */
+    final Set<String> deleted = new HashSet<>();
 
     /** Whether something other than a pipeline has changed the files of an incremental input. */
     boolean inputEdited;
-
-    /** When a user last withdrew a correction of its rows. */
-    Instant withdrawn = RunGroup.NEVER;
 
     /** The outputs that the parts of its task have reported. */
     final Set<String> reported = new LinkedHashSet<>();
@@ -190,15 +195,13 @@ public final class Job {
         return values;
     }
 
-    void add(QuarantineService.OpenRows open) {
-        rejecting.put(
-                EndedRun.of(open.run(), Objects.requireNonNull(open.run().report())),
-                open.superseded());
-        open.loaded().forEach(it -> reloaded.put(new Period(open.run().started(), it.until()), it));
-        withdrawn = RunGroup.later(withdrawn, open.withdrawn());
-        if (open.rows() > 0) {
-            rejected.put(open.run().run(), open.rows());
-        }
+    void add(Rejection rejection) {
+        rejections.add(rejection);
+        corrections.add(rejection);
+    }
+
+    public List<Branch> branches() {
+        return branches;
     }
 
     Stream<RunGroup> regular() {

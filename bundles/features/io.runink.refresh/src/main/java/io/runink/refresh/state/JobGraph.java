@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import java.util.function.Function;
+import java.util.IdentityHashMap;
+import java.util.Objects;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.Schemes;
 import io.runink.service.history.EndedRun;
@@ -22,10 +25,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The dependencies between jobs, through datasets and through the order of a workflow. */
+/**
+ * The dependencies between jobs and between their branches, through datasets and through the order
+ * of a workflow.
+ */
 public final class JobGraph {
     /**
-     * The dependency of a job on another.
+     * The dependency of a job or a branch on a branch of another job.
      *
      * @param input what the job reads; null if it only has to wait for the other
      * @param changed when the other job last changed that
@@ -34,7 +40,7 @@ public final class JobGraph {
      * @param replaced whether the other job replaces what this one reads, wholly or in part
      */
     record Edge(
-            Job writer,
+            Branch writer,
             Footprint.@Nullable Input input,
             Instant changed,
             boolean frozen,
@@ -43,7 +49,7 @@ public final class JobGraph {
         /** Names only what the reader declares, because the writer can belong to another herd. */
         String subject() {
             return input == null
-                    ? "scenario '" + writer.definition().scenario() + "'"
+                    ? "scenario '" + writer.job.definition().scenario() + "'"
                     : "input '" + input.uri() + "'";
         }
     }
@@ -53,15 +59,19 @@ public final class JobGraph {
     private final List<Job> awaiting;
     private final Set<List<String>> partlyReplaced = new HashSet<>();
     private final Map<Job, List<Edge>> edges = new HashMap<>();
+    private final Map<Branch, List<Edge>> branchEdges = new HashMap<>();
+    private final Map<Job, Map<String, Branch>> byOutput = new HashMap<>();
     private final Map<Job, List<Footprint.Input>> external = new HashMap<>();
     private final Map<List<String>, List<Job>> workflows;
-    private final Map<Job, Integer> order = new LinkedHashMap<>();
+    private final Map<Job, Integer> order;
+    private final Map<Branch, Integer> branchOrder;
 
     private final Map<Job, Set<Job>> appenders = new HashMap<>();
 
     JobGraph(List<Job> jobs, Schemes schemes) {
         this.schemes = schemes;
         writes = new Writes(jobs, schemes);
+        jobs.forEach(it -> it.branches = Branch.of(it, writes));
         jobs.stream().filter(it -> it.replaced).forEach(it -> partlyReplaced.add(it.workflowKey()));
         workflows =
                 jobs.stream()
@@ -72,22 +82,25 @@ public final class JobGraph {
                 jobs.stream()
                         .filter(it -> !it.retired && !it.past && !awaited(it).isEmpty())
                         .toList();
-        Set<Job> visited = new HashSet<>();
-        jobs.forEach(it -> sort(it, visited));
-        jobs.stream()
-                .filter(it -> !it.past && it.footprint().appends())
-                .forEach(it -> addAppender(it, it));
+        order = sort(jobs, it -> edges(it).stream().map(edge -> edge.writer().job).iterator());
+        List<Branch> branches =
+                order.keySet().stream().flatMap(it -> it.branches.stream()).toList();
+        branchOrder = sort(branches, it -> edges(it).stream().map(Edge::writer).iterator());
+        branches.stream()
+                .filter(it -> !it.job.past && it.footprint.appends())
+                .forEach(it -> addAppender(it.job, it, new HashSet<>()));
     }
 
-    private void addAppender(Job appender, Job reader) {
+    private void addAppender(Job appender, Branch reader, Set<Branch> seen) {
         for (Edge edge : edges(reader)) {
             Footprint.Input input = edge.input();
             if (input != null
-                    && input.byChange(edge.writer().footprint())
-                    && appenders
-                            .computeIfAbsent(edge.writer(), _ -> new LinkedHashSet<>())
-                            .add(appender)) {
-                addAppender(appender, edge.writer());
+                    && input.byChange(edge.writer().footprint)
+                    && seen.add(edge.writer())) {
+                appenders
+                        .computeIfAbsent(edge.writer().job, _ -> new LinkedHashSet<>())
+                        .add(appender);
+                addAppender(appender, edge.writer(), seen);
             }
         }
     }
@@ -104,12 +117,13 @@ public final class JobGraph {
     }
 
     private static boolean reloadedSince(Instant read, Edge edge) {
-        Job writer = edge.writer();
+        Job writer = edge.writer().job;
+        Footprint written = edge.writer().footprint;
         Footprint.Input input = edge.input();
         return input != null
-                && input.byChange(writer.footprint())
-                && !writer.footprint().hasBookmark()
-                && (edge.replaced() || !writer.footprint().appends())
+                && input.byChange(written)
+                && !written.hasBookmark()
+                && (edge.replaced() || !written.appends())
                 && writer.firstRead().isBefore(read)
                 && writer.read().isAfter(read)
                 && edge.changed().isAfter(read);
@@ -120,32 +134,63 @@ public final class JobGraph {
         return appenders.getOrDefault(job, Set.of());
     }
 
+    /** Matches each input once, and gives its edges to all branches that it reaches. */
     private void connect(Job job) {
         List<Edge> all = new ArrayList<>();
+        IdentityHashMap<Footprint.Input, List<Edge>> byInput = new IdentityHashMap<>();
         for (Footprint.Input input : job.footprint().inputs()) {
             List<Writes.Write> feeding = writes.feeding(input);
-            feeding.forEach(it -> edge(job, input, it).ifPresent(all::add));
-            if (job.applies(input) && feeding.stream().noneMatch(it -> it.job().equals(job))) {
+            List<Edge> found = new ArrayList<>();
+            feeding.forEach(it -> edge(job, input, it).ifPresent(found::add));
+            byInput.put(input, found);
+            all.addAll(found);
+            if (feeding.stream().noneMatch(it -> it.job().equals(job))) {
                 external.computeIfAbsent(job, _ -> new ArrayList<>()).add(input);
             }
         }
+        List<Edge> required = required(job, all);
+        all.addAll(required);
+        for (Branch branch : job.branches) {
+            List<Edge> own = new ArrayList<>();
+            for (Footprint.Input input : branch.footprint.inputs()) {
+                own.addAll(
+                        Objects.requireNonNullElseGet(byInput.get(input), () -> edges(job, input)));
+            }
+            own.addAll(required);
+            // The latest partition writes the rows that this one has missed.
+            if (branch.superseded() && !job.footprint().mixesPartitions()) {
+                own.add(new Edge(branch.representative(), null, RunGroup.NEVER, true, false));
+                all.add(own.getLast());
+            }
+            branchEdges.put(branch, own);
+        }
+        edges.put(job, all);
+    }
+
+    private List<Edge> edges(Job job, Footprint.Input input) {
+        return writes.feeding(input).stream().flatMap(it -> edge(job, input, it).stream()).toList();
+    }
+
+    /**
+     * A scenario that declares no inputs, such as a test or an approval, depends on all that it
+     * requires.
+     */
+    private List<Edge> required(Job job, List<Edge> throughDatasets) {
         WorkflowStep step = job.footprint().step();
-        // A scenario that declares no inputs, such as a test or an approval, depends on all that it
-        // requires.
+        List<Edge> found = new ArrayList<>();
         if (step != null) {
             for (Job other : workflowOf(job)) {
                 if (step.needs().stream()
                                 .anyMatch(it -> it.scenario().equals(other.definition().scenario()))
-                        && all.stream().noneMatch(it -> it.writer().equals(other))) {
-                    all.add(new Edge(other, null, changed(other), false, false));
+                        && throughDatasets.stream()
+                                .noneMatch(it -> it.writer().job.equals(other))) {
+                    Instant changed = changed(other);
+                    other.branches.forEach(
+                            it -> found.add(new Edge(it, null, changed, false, false)));
                 }
             }
         }
-        // The latest partition writes the rows that this one has missed.
-        if (job.superseded() && !job.footprint().mixesPartitions()) {
-            all.add(new Edge(job.representative(), null, RunGroup.NEVER, true, false));
-        }
-        edges.put(job, all);
+        return found;
     }
 
     private static Instant changed(Job job) {
@@ -158,18 +203,39 @@ public final class JobGraph {
                         .reduce(RunGroup.NEVER, RunGroup::later);
     }
 
-    private static Optional<Edge> edge(Job reader, Footprint.Input input, Writes.Write write) {
+    /** An output that only an earlier version of its job wrote gets a branch without a state. */
+    private Branch branch(Writes.Write write) {
+        Job job = write.job();
+        return byOutput.computeIfAbsent(
+                        job,
+                        _ -> {
+                            Map<String, Branch> all = new HashMap<>();
+                            job.branches.forEach(branch ->
+                                    branch.written().forEach(it -> all.putIfAbsent(it, branch)));
+                            return all;
+                        })
+                .computeIfAbsent(
+                        write.output().uri(),
+                        _ ->
+                                new Branch(
+                                        job,
+                                        List.of(write.output()),
+                                        List.of(),
+                                        OutputHistory.of(job, write.output(), writes)));
+    }
+
+    private Optional<Edge> edge(Job reader, Footprint.Input input, Writes.Write write) {
         Job writer = write.job();
         String read = reader.definition().partition();
         String written = writer.definition().partition();
         if (writer.equals(reader)) {
             return Optional.empty();
         }
-        boolean replaced = write.replaces();
+        boolean replaced = write.output().effect().replaces();
         if (read.isEmpty() || written.isEmpty()) {
             return Optional.of(
                     new Edge(
-                            writer,
+                            branch(write),
                             input,
                             write.changed(),
                             reader.past && !input.partitioned(),
@@ -186,27 +252,32 @@ public final class JobGraph {
                                 ? !own || written.compareTo(read) < 0
                                 : !own && begun && !reader.past);
         return matches
-                ? Optional.of(new Edge(writer, input, write.changed(), false, replaced))
+                ? Optional.of(new Edge(branch(write), input, write.changed(), false, replaced))
                 : Optional.empty();
     }
 
-    /** Appends a job after its writers. A chain of partitions is too long for recursion. */
-    private void sort(Job start, Set<Job> visited) {
-        Deque<Map.Entry<Job, Iterator<Edge>>> path = new ArrayDeque<>();
-        if (visited.add(start)) {
-            path.push(Map.entry(start, edges(start).iterator()));
-        }
-        while (!path.isEmpty()) {
-            Iterator<Edge> rest = path.getFirst().getValue();
-            if (!rest.hasNext()) {
-                order.put(path.pop().getKey(), order.size());
-                continue;
+    /** Numbers each vertex after its writers. A chain of partitions is too long for recursion. */
+    private static <T> Map<T, Integer> sort(List<T> all, Function<T, Iterator<T>> writers) {
+        Map<T, Integer> sorted = new LinkedHashMap<>();
+        Set<T> visited = new HashSet<>();
+        Deque<Map.Entry<T, Iterator<T>>> path = new ArrayDeque<>();
+        for (T start : all) {
+            if (visited.add(start)) {
+                path.push(Map.entry(start, writers.apply(start)));
             }
-            Job writer = rest.next().writer();
-            if (visited.add(writer)) {
-                path.push(Map.entry(writer, edges(writer).iterator()));
+            while (!path.isEmpty()) {
+                Iterator<T> rest = path.getFirst().getValue();
+                if (!rest.hasNext()) {
+                    sorted.put(path.pop().getKey(), sorted.size());
+                    continue;
+                }
+                T writer = rest.next();
+                if (visited.add(writer)) {
+                    path.push(Map.entry(writer, writers.apply(writer)));
+                }
             }
         }
+        return sorted;
     }
 
     /** Returns all jobs, each after those that it depends on, unless they form a cycle. */
@@ -218,19 +289,39 @@ public final class JobGraph {
         return edges.getOrDefault(job, List.of());
     }
 
-    /** Returns the inputs whose files can outdate a job. It does not write them itself. */
-    List<Footprint.Input> foreignInputs(Job job) {
-        return external.getOrDefault(job, List.of());
+    /** Likewise, all branches. They can be free of cycles although their jobs are not. */
+    Set<Branch> orderedBranches() {
+        return branchOrder.keySet();
     }
 
-    List<Writes.Write> writes(String uri) {
-        return writes.of(uri);
+    List<Edge> edges(Branch branch) {
+        return branchEdges.getOrDefault(branch, List.of());
+    }
+
+    /** Returns the inputs whose files can outdate a branch. Its job does not write them. */
+    List<Footprint.Input> foreignInputs(Branch branch) {
+        List<Footprint.Input> foreign = external.getOrDefault(branch.job, List.of());
+        return branch.footprint.inputs().stream()
+                .filter(it ->
+                        branch.job.applies(it)
+                                && foreign.stream().anyMatch(other -> other.uri().equals(it.uri())))
+                .toList();
+    }
+
+    /** Returns the branches whose outputs a branch reads, or for which it waits. */
+    public List<Branch> upstream(Branch branch) {
+        int place = branchOrder.getOrDefault(branch, 0);
+        return edges(branch).stream()
+                .map(Edge::writer)
+                .filter(it -> !it.job.retired && branchOrder.getOrDefault(it, 0) < place)
+                .distinct()
+                .toList();
     }
 
     /** Returns the jobs that must be current before a job runs. */
     public List<Job> upstream(Job job) {
         return edges(job).stream()
-                .map(Edge::writer)
+                .map(it -> it.writer().job)
                 .filter(it -> !it.retired && order.getOrDefault(it, 0) < order.getOrDefault(job, 0))
                 .distinct()
                 .toList();
@@ -238,7 +329,7 @@ public final class JobGraph {
 
     /** Returns whether a new run of any of the given jobs can make a job outdated. */
     public boolean follows(Job job, Predicate<Job> others) {
-        return edges(job).stream().anyMatch(it -> !it.frozen() && others.test(it.writer()));
+        return edges(job).stream().anyMatch(it -> !it.frozen() && others.test(it.writer().job));
     }
 
     /** Returns whether a job's workflow would also write what now belongs to another pipeline. */

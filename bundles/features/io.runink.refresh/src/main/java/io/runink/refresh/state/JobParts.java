@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
@@ -24,9 +26,10 @@ final class JobParts {
      * @param parts is called only for the runs of tasks
      */
     static void addTo(List<Job> jobs, Schemes schemes, Function<String, PartDatasets> parts) {
+        Map<List<Object>, PartRoutes> routes = new HashMap<>();
         jobs.stream()
                 .filter(it -> it.declared.task() != null)
-                .forEach(it -> extend(it, schemes, parts));
+                .forEach(it -> extend(it, schemes, parts, routes));
         List<Job> reporting = jobs.stream().filter(it -> !it.reported.isEmpty()).toList();
         if (reporting.isEmpty()) {
             return;
@@ -59,29 +62,45 @@ final class JobParts {
     }
 
     /** A DAG that has not completed a run is assumed to use the datasets of its predecessor. */
-    private static void extend(Job job, Schemes schemes, Function<String, PartDatasets> parts) {
+    private static void extend(
+            Job job,
+            Schemes schemes,
+            Function<String, PartDatasets> parts,
+            Map<List<Object>, PartRoutes> known) {
         Set<EndedRun> runs = new LinkedHashSet<>();
         job.built().ifPresent(runs::add);
         job.latest().ifPresent(runs::add);
         Set<String> inputs = new LinkedHashSet<>();
+        List<PartDatasets> reports = new ArrayList<>();
+        List<Object> flows = new ArrayList<>();
         for (EndedRun run : runs) {
             PartDatasets found = parts.apply(run.run());
+            reports.add(found);
+            flows.add(List.of(found.flow(), run.error().isEmpty()));
             inputs.addAll(found.inputs());
             job.reported.addAll(run.error().isEmpty() ? found.built() : found.outputs());
             job.partsDamaged |= found.damaged();
         }
         job.built().ifPresent(it -> job.attempts = parts.apply(it.run()).attempts());
         inputs.removeAll(job.reported);
-        job.extend(with(job.declared, inputs, job.reported, schemes));
+        // Most partitions report the same flow.
+        PartRoutes routes =
+                known.computeIfAbsent(flows, _ -> new PartRoutes(reports, job.reported, schemes));
+        job.extend(with(job.declared, inputs, job.reported, routes, schemes));
         job.versions.replaceAll(it ->
                 it.runs().runs().anyMatch(runs::contains)
                         ? new Job.Version(
-                                it.runs(), with(it.footprint(), inputs, job.reported, schemes))
+                                it.runs(),
+                                with(it.footprint(), inputs, job.reported, routes, schemes))
                         : it);
     }
 
     private static Footprint with(
-            Footprint declared, Set<String> read, Set<String> written, Schemes schemes) {
+            Footprint declared,
+            Set<String> read,
+            Set<String> written,
+            PartRoutes routes,
+            Schemes schemes) {
         Node.Source task = declared.task();
         if (task == null) {
             return declared;
@@ -98,21 +117,22 @@ final class JobParts {
                             false,
                             Footprint.Reference.NONE));
         }
-        List<Footprint.Output> outputs = new ArrayList<>(declared.outputs());
-        for (String uri : except(written, declared.written(), schemes)) {
+        List<Footprint.Output> outputs = new ArrayList<>();
+        for (Footprint.Output output : declared.outputs()) {
             outputs.add(
-                    new Footprint.Output(task.name(), uri, false, WriteEffect.UNKNOWN, List.of()));
+                    output.node().equals(task.name())
+                            ? output(task, output.uri(), routes)
+                            : output);
         }
-        return new Footprint(
-                inputs,
-                outputs,
-                declared.step(),
-                declared.unsafeTask(),
-                declared.approval(),
-                declared.stepUsesPartition(),
-                declared.firstHour(),
-                declared.lastHour(),
-                task);
+        for (String uri : except(written, declared.written(), schemes)) {
+            outputs.add(output(task, uri, routes));
+        }
+        return declared.with(inputs, outputs);
+    }
+
+    private static Footprint.Output output(Node.Source task, String uri, PartRoutes routes) {
+        return new Footprint.Output(
+                task.name(), uri, false, WriteEffect.UNKNOWN, List.of(), routes.of(uri));
     }
 
     private static List<String> except(

@@ -1,10 +1,14 @@
 package io.runink.refresh.state;
 
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.function.Predicate;
 import io.runink.service.refresh.DatasetState;
 import java.util.List;
 
 /**
- * The state of a job's datasets.
+ * The state of a branch, or the most severe state among the branches of a job.
  *
  * @param reason a clause that explains it; empty if there is nothing to explain
  * @param missed the changes behind its bookmark that are neither applied nor accepted, newest first
@@ -39,6 +43,46 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         Cause(DatasetState state) {
             this.state = state;
         }
+    }
+
+    /**
+     * Returns the states of the jobs, in the order of their dependencies.
+     *
+     * @param wanted the branches that can make a job run. The missed rows of the others still
+     *     count, because a run or an acceptance affects them too
+     */
+    static Map<Job, JobState> ofJobs(
+            JobGraph graph, Map<Branch, JobState> branches, Predicate<Branch> wanted) {
+        Map<Job, JobState> states = new LinkedHashMap<>();
+        for (Job job : graph.ordered()) {
+            if (!job.retired) {
+                states.put(job, of(job, branches, wanted));
+            }
+        }
+        return states;
+    }
+
+    private static JobState of(Job job, Map<Branch, JobState> branches, Predicate<Branch> wanted) {
+        JobState worst = CURRENT;
+        List<MissedRows> missed = new ArrayList<>();
+        for (Branch branch : job.branches) {
+            JobState state = branches.getOrDefault(branch, CURRENT);
+            missed.addAll(state.missed);
+            if (wanted.test(branch)
+                    && (state.cause.compareTo(worst.cause) > 0 || worst.reason.isEmpty())) {
+                worst = state;
+            }
+        }
+        missed.sort(MissedRows.NEWEST_FIRST);
+        return new JobState(
+                worst.cause,
+                worst.cause == Cause.UNCORRECTABLE ? uncorrectable(missed).reason : worst.reason,
+                missed);
+    }
+
+    static JobState uncorrectable(List<MissedRows> open) {
+        return new JobState(
+                Cause.UNCORRECTABLE, MissedRows.reasons(open) + ", which a refresh cannot correct");
     }
 
     public DatasetState state() {

@@ -102,17 +102,27 @@ final class Jobs {
      * Adds rejected rows to the job of their run, and to those that have used their corrections.
      */
     void addRejected(QuarantineService.OpenRows rows) {
-        Job job = RunDefinition.of(rows.run()).map(byDefinition::get).orElse(null);
+        RunDefinition run = RunDefinition.of(rows.run()).orElse(null);
+        Job job = byDefinition.get(run);
+        Job.Rejection rejection =
+                new Job.Rejection(
+                        rows,
+                        Optional.ofNullable(job).stream()
+                                .flatMap(it -> it.versions.stream())
+                                .filter(it -> it.runs().definition().equals(run))
+                                .map(Job.Version::footprint)
+                                .findFirst()
+                                .orElseGet(() -> Footprint.reported(Map.of())));
         if (job != null) {
-            job.add(rows);
+            job.add(rejection);
             // A retired job has no state, so its open rows would otherwise be hidden.
             if (job.retired && rows.rows() > 0) {
-                all.stream().filter(it -> continues(it, job)).forEach(it -> it.add(rows));
+                all.stream().filter(it -> continues(it, job)).forEach(it -> it.add(rejection));
             }
         }
         rows.correcting().stream()
                 .flatMap(it -> Stream.ofNullable(byDefinition.get(it)))
-                .forEach(it -> it.withdrawn = RunGroup.later(it.withdrawn, rows.withdrawn()));
+                .forEach(it -> it.corrections.add(rejection));
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
 
@@ -20,6 +23,17 @@ public record MissedRows(
         boolean imminent,
         Instant reread,
         Instant accepted) {
+
+    static final Comparator<MissedRows> NEWEST_FIRST =
+            Comparator.comparing((MissedRows it) -> it.period().until()).reversed();
+
+    /** An acceptance covers all of them, so the user must see them all. */
+    static String reasons(List<MissedRows> open) {
+        return open.stream()
+                .map(MissedRows::reason)
+                .distinct()
+                .collect(Collectors.joining(", and "));
+    }
 
     /** Returns the period in which the rows were missing from the job's outputs. */
     Period gap() {

@@ -33,6 +33,11 @@ final class SourceRoles {
         dag.nodes(Node.Sink.class)
                 .filter(it -> WriteEffect.of(it, plugins) == effect)
                 .forEach(it -> addUpstream(dag, it.name(), reaching));
+        return references(dag, plugins, reaching);
+    }
+
+    /** Returns the sources that any of the given nodes combines with an incremental source. */
+    static Set<Node.Source> references(Dag dag, Plugins plugins, Set<String> reaching) {
         Set<Node.Source> references = new HashSet<>();
         for (Node.Step step :
                 dag.nodes(Node.Step.class)

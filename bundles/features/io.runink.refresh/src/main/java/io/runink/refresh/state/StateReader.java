@@ -98,7 +98,9 @@ public final class StateReader {
         jobs.all().stream()
                 .filter(it -> it.footprint().appends())
                 .forEach(it -> findEdited(it, graph));
-        return new StateSnapshot(image, graph, StateRules.of(graph, InputFiles::differ), rejected);
+        Map<Branch, JobState> states = StateRules.of(graph, InputFiles::differ);
+        return new StateSnapshot(
+                image, graph, JobState.ofJobs(graph, states, _ -> true), states, rejected);
     }
 
     /** Returns whether a record can change a state, or end a wait. */
@@ -207,7 +209,7 @@ public final class StateReader {
             if (output.effect() == WriteEffect.REPLACE
                     && uri.startsWith("file:")
                     && Files.notExists(Path.of(URI.create(uri)))) {
-                job.deleted = output.uri();
+                job.deleted.add(output.uri());
             }
         }
     }
@@ -215,13 +217,14 @@ public final class StateReader {
     private static void findEdited(Job job, JobGraph graph) {
         Instant read = job.read();
         job.inputEdited =
-                graph.foreignInputs(job).stream()
+                job.branches.stream()
+                        .flatMap(it -> graph.foreignInputs(it).stream())
                         .filter(Footprint.Input::newFiles)
                         .flatMap(it -> InputFiles.of(it).stream())
                         .map(InputFiles::changed)
                         .filter(read::isBefore)
                         .anyMatch(time ->
                                 graph.edges(job).stream()
-                                        .noneMatch(it -> it.writer().runningAt(time)));
+                                        .noneMatch(it -> it.writer().job.runningAt(time)));
     }
 }

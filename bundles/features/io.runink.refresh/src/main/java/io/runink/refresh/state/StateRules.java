@@ -1,13 +1,14 @@
 package io.runink.refresh.state;
 
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import io.runink.api.run.RunRecord;
 import io.runink.refresh.state.JobState.Cause;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.refresh.DatasetState;
-import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.WriteEffect;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The only definition of the states of datasets. Has no side effects. */
 final class StateRules {
@@ -29,7 +29,7 @@ final class StateRules {
 
     private final JobGraph graph;
     private final BiPredicate<Footprint.Input, EndedRun> filesChanged;
-    private final Map<Job, JobState> states = new LinkedHashMap<>();
+    private final Map<Branch, JobState> states = new LinkedHashMap<>();
 
     private final Gaps gaps;
 
@@ -40,77 +40,73 @@ final class StateRules {
     }
 
     /**
-     * Returns the states of the jobs that are not retired, in the order of their dependencies.
+     * Returns the states of the branches of all jobs that are not retired, in the order of their
+     * dependencies.
      *
      * @param filesChanged whether the local files of an input differ from those that a run read
      */
-    static Map<Job, JobState> of(
+    static Map<Branch, JobState> of(
             JobGraph graph, BiPredicate<Footprint.Input, EndedRun> filesChanged) {
         StateRules rules = new StateRules(graph, filesChanged);
-        for (Job job : graph.ordered()) {
-
-            if (!job.retired) {
-                rules.states.put(job, rules.state(job));
+        Set<Branch> wanted =
+                graph.ordered().stream()
+                        .filter(it -> !it.retired)
+                        .flatMap(it -> it.branches.stream())
+                        .collect(Collectors.toSet());
+        for (Branch branch : graph.orderedBranches()) {
+            if (wanted.contains(branch)) {
+                rules.states.put(branch, rules.state(branch));
             }
         }
         return rules.states;
     }
 
-    private JobState state(Job job) {
+    private JobState state(Branch branch) {
+        Job job = branch.job;
         List<MissedRows> open =
-                gaps.missed(job).stream()
+                gaps.missed(branch).stream()
                         .filter(MissedRows::open)
-                        .sorted(
-                                Comparator.comparing((MissedRows it) -> it.period().until())
-                                        .reversed())
+                        .sorted(MissedRows.NEWEST_FIRST)
                         .toList();
         JobState state =
                 failure(job)
                         .or(() -> neverBuilt(job))
                         .map(it ->
                                 heldLast(job).map(run -> held(Cause.NEVER_BUILT, run)).orElse(it))
-                        .or(() -> correctable(job, open))
-                        .or(() -> withdrawn(job))
-                        .or(() -> repaired(job))
-                        .or(() -> deferred(job))
+                        .or(() -> correctable(branch, open))
+                        .or(() -> withdrawn(branch))
+                        .or(() -> repaired(branch))
+                        .or(() -> deferred(branch))
                         .or(() -> erased(job))
-                        .or(() -> changedInput(job))
-                        .or(() -> redefined(job))
-                        .or(() -> deleted(job))
-                        .or(() -> inherited(job).filter(JobState::pending))
+                        .or(() -> changedInput(branch))
+                        .or(() -> obsolete(branch))
+                        .or(() -> inherited(branch).filter(JobState::pending))
                         .or(() -> uncorrectable(open))
-                        .or(() -> rowsMissing(job))
-                        .or(() -> inherited(job))
-                        .or(() -> accepted(job))
+                        .or(() -> rowsMissing(branch))
+                        .or(() -> inherited(branch))
+                        .or(() -> accepted(branch))
                         .orElse(JobState.CURRENT);
         return new JobState(state.cause(), state.reason(), open);
     }
 
-    /** A reread must not hide the changes that it cannot apply. */
-    private static Optional<JobState> correctable(Job job, List<MissedRows> open) {
-        return open.isEmpty() || !open.stream().allMatch(MissedRows::correctable)
+    /** A reread covers the whole job, and must not hide the changes that it cannot apply. */
+    private Optional<JobState> correctable(Branch branch, List<MissedRows> open) {
+        return open.isEmpty()
+                        || branch.job.branches.stream()
+                                .flatMap(it -> gaps.missed(it).stream())
+                                .anyMatch(it -> it.open() && !it.correctable())
                 ? Optional.empty()
                 : because(
-                        job.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK,
-                        reasons(open));
+                        branch.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK,
+                        MissedRows.reasons(open));
     }
 
     private static Optional<JobState> uncorrectable(List<MissedRows> open) {
-        return open.isEmpty()
-                ? Optional.empty()
-                : because(Cause.UNCORRECTABLE, reasons(open) + ", which a refresh cannot correct");
+        return open.isEmpty() ? Optional.empty() : Optional.of(JobState.uncorrectable(open));
     }
 
-    /** An acceptance covers all of them, so the user must see them all. */
-    private static String reasons(List<MissedRows> open) {
-        return open.stream()
-                .map(MissedRows::reason)
-                .distinct()
-                .collect(Collectors.joining(", and "));
-    }
-
-    private Optional<JobState> accepted(Job job) {
-        return gaps.missed(job).stream()
+    private Optional<JobState> accepted(Branch branch) {
+        return gaps.missed(branch).stream()
                 .filter(it -> it.wasAccepted() && it.reread().equals(OPEN))
                 .map(MissedRows::accepted)
                 .max(Comparator.naturalOrder())
@@ -163,10 +159,9 @@ final class StateRules {
         return new JobState(cause, "a run is held; see 'runi runs show " + run.run() + "'");
     }
 
-    private static Optional<JobState> deleted(Job job) {
-        return job.deleted.isEmpty()
-                ? Optional.empty()
-                : because(Cause.DEFINITION, "'" + job.deleted + "' no longer exists");
+    private static Optional<JobState> obsolete(Branch branch) {
+        String reason = branch.history.obsolete();
+        return reason.isEmpty() ? Optional.empty() : because(Cause.DEFINITION, reason);
     }
 
     private static Optional<JobState> erased(Job job) {
@@ -180,15 +175,17 @@ final class StateRules {
                                 + " replace");
     }
 
-    private static Optional<JobState> withdrawn(Job job) {
-        return !job.footprint().hasBookmark() && job.read().isBefore(job.withdrawn)
+    private static Optional<JobState> withdrawn(Branch branch) {
+        return !branch.footprint.hasBookmark()
+                        && branch.job.read().isBefore(branch.history.withdrawn())
                 ? because(Cause.REPAIR, WITHDRAWN)
                 : Optional.empty();
     }
 
-    private Optional<JobState> repaired(Job job) {
+    private Optional<JobState> repaired(Branch branch) {
+        Job job = branch.job;
         Instant read = job.read();
-        return graph.edges(job).stream()
+        return graph.edges(branch).stream()
                 .filter(it -> it.input() != null && job.applies(it.input()))
                 .filter(edge ->
                         gaps.of(edge).stream().anyMatch(it -> repairedAfter(read, edge, it)))
@@ -204,8 +201,9 @@ final class StateRules {
                 && (edge.changed().isAfter(read) || gaps.endedElsewhere(edge, gap));
     }
 
-    private Optional<JobState> deferred(Job job) {
-        for (JobGraph.Edge edge : graph.edges(job)) {
+    private Optional<JobState> deferred(Branch branch) {
+        Job job = branch.job;
+        for (JobGraph.Edge edge : graph.edges(branch)) {
             Footprint.Input input = edge.input();
             if (input == null || !input.incremental() || !job.applies(input)) {
                 continue;
@@ -226,22 +224,26 @@ final class StateRules {
         return Optional.empty();
     }
 
-    private Optional<JobState> changedInput(Job job) {
+    private Optional<JobState> changedInput(Branch branch) {
+        Job job = branch.job;
         Instant read = job.read();
-        return graph.edges(job).stream()
+        return graph.edges(branch).stream()
                 .filter(it ->
                         (!it.frozen() && it.changed().isAfter(read))
-                                || arrivedAfter(read, arrival(job, it, JobState::pending)))
+                                || arrivedAfter(read, arrival(branch, it, JobState::pending)))
                 .filter(it -> job.applies(it.input()))
                 .map(it -> it.subject() + (it.input() == null ? " has run again" : " has changed"))
                 .findFirst()
                 .or(() ->
                         job.built()
                                 .flatMap(run ->
-                                        graph.foreignInputs(job).stream()
+                                        graph.foreignInputs(branch).stream()
                                                 .filter(it ->
                                                         (it.partitioned() || !job.past)
-                                                                && filesChanged.test(it, run))
+                                                                && filesChanged.test(
+                                                                        it,
+                                                                        sinceRewrite(
+                                                                                branch, it, run)))
                                                 .map(it ->
                                                         "the files of '"
                                                                 + it.uri()
@@ -250,16 +252,42 @@ final class StateRules {
                 .map(it -> new JobState(Cause.INPUT, it));
     }
 
+    /** A replay can rewrite a file with the same rows, which changes only its time. */
+    private EndedRun sinceRewrite(Branch branch, Footprint.Input input, EndedRun run) {
+        Instant from = run.from();
+        for (JobGraph.Edge edge : graph.edges(branch)) {
+            Job writer = edge.writer().job;
+            Footprint.Output output = edge.writer().footprint.output(input.uri()).orElse(null);
+            for (Job.Version version : writer.versions) {
+                if (output != null && OutputHistory.untouched(writer, version, output)) {
+                    from =
+                            RunGroup.later(
+                                    from,
+                                    Objects.requireNonNull(version.runs().completed()).until());
+                }
+            }
+        }
+        return new EndedRun(
+                run.run(),
+                from,
+                run.until(),
+                run.error(),
+                run.inputs(),
+                run.outputs(),
+                run.rejected());
+    }
+
     private static boolean arrivedAfter(Instant read, Instant arrival) {
         return arrival.isAfter(read) && !arrival.equals(OPEN);
     }
 
     /** Returns when the rows of a past partition's own period last reached one of its inputs. */
-    private Instant arrival(Job job, JobGraph.Edge edge, Predicate<JobState> lacking) {
+    private Instant arrival(Branch branch, JobGraph.Edge edge, Predicate<JobState> lacking) {
+        Job job = branch.job;
         Footprint.Input input = edge.input();
         return job.past
                         && input != null
-                        && job.footprint().selectsPeriod(input)
+                        && branch.footprint.selectsPeriod(input)
                         && job.applies(input)
                 ? new Arrivals(
                                 graph,
@@ -270,85 +298,29 @@ final class StateRules {
                 : RunGroup.NEVER;
     }
 
-    private Optional<JobState> redefined(Job job) {
-        EndedRun built = job.built().orElse(null);
-        if (built == null) {
-            return Optional.empty();
-        }
-        if (job.partsDamaged) {
-            return because(Cause.DEFINITION, "the parts of run " + built.run() + " cannot be read");
-        }
-        // All partitions report the same tables, so only the latest has to restore them.
-        for (Footprint.Output output : (job.past ? job.declared : job.footprint()).outputs()) {
-            if (graph.writes(output.uri()).stream()
-                    .anyMatch(it ->
-                            it.changed().isAfter(built.until())
-                                    && overwrites(it.job(), job, output))) {
-                return because(
-                        Cause.DEFINITION,
-                        "another pipeline or partition has overwritten '" + output.uri() + "'");
-            }
-        }
-        RunDefinition wanted = job.definition();
-        for (Job.Version version : job.versions) {
-            RunDefinition used = version.runs().definition();
-            // A later replay counts too, because it rebuilds the outputs that are replaced.
-            EndedRun run = version.runs().completed();
-            boolean rebuilt =
-                    run != null
-                            && job.deployed().isPresent()
-                            && run.until().isAfter(built.until())
-                            && version.footprint().outputs().stream()
-                                    .anyMatch(it -> it.effect() == WriteEffect.REPLACE);
-            if (job.past || !(built.equals(run) || rebuilt)) {
-                continue;
-            }
-            if (!used.dag().equals(wanted.dag())) {
-                return because(Cause.DEFINITION, "it was built with other code");
-            }
-            if (!used.bindings().parameters().equals(wanted.bindings().parameters())
-                    || (!rebuilt
-                            && !(version.footprint().read().equals(job.footprint().read())
-                                    && version.footprint()
-                                            .written()
-                                            .equals(job.footprint().written())))) {
-                return because(Cause.DEFINITION, "it was built with other parameters or datasets");
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * Two deployments that replace one dataset would outdate each other forever, so they do not.
-     */
-    private static boolean overwrites(Job later, Job job, Footprint.Output output) {
-        return (output.effect() == WriteEffect.REPLACE
-                        || later.declared.replaces(output.uri())
-                        || (later.retired && later.reported.contains(output.uri())))
-                && (later.retired || (later.past && !job.past));
-    }
-
-    private static Optional<JobState> rowsMissing(Job job) {
-        if (!job.rejected.isEmpty()) {
-            long rows = job.rejected.values().stream().mapToLong(Long::longValue).sum();
+    private static Optional<JobState> rowsMissing(Branch branch) {
+        Job job = branch.job;
+        if (!branch.rejected.isEmpty()) {
+            long rows = branch.rejected.values().stream().mapToLong(Long::longValue).sum();
             return because(
                     Cause.ROWS_MISSING,
                     "%s open; see 'runi quarantine show %s'"
                             .formatted(
                                     rows == 1 ? "1 rejected row is" : rows + " rejected rows are",
-                                    job.rejected.lastKey()));
+                                    branch.rejected.lastKey()));
         }
         return Optional.ofNullable(job.held).map(it -> held(Cause.ROWS_MISSING, it));
     }
 
     /** Returns the most severe state that follows from those of the inputs. */
-    private Optional<JobState> inherited(Job job) {
+    private Optional<JobState> inherited(Branch branch) {
+        Job job = branch.job;
         List<JobState> found = new ArrayList<>();
-        for (JobGraph.Edge edge : graph.edges(job)) {
+        for (JobGraph.Edge edge : graph.edges(branch)) {
             JobState latest = states.getOrDefault(edge.writer().representative(), JobState.CURRENT);
             boolean awaited =
                     latest.cause() != Cause.NONE
-                            && arrival(job, edge, it -> it.cause() != Cause.NONE).equals(OPEN);
+                            && arrival(branch, edge, it -> it.cause() != Cause.NONE).equals(OPEN);
             JobState other =
                     awaited ? latest : states.getOrDefault(edge.writer(), JobState.CURRENT);
             if (other.cause() != Cause.NONE

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import java.util.function.Predicate;
 import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
 import io.runink.service.history.EndedRun;
@@ -18,15 +19,27 @@ import java.util.stream.Stream;
  * The states of the jobs of all herds at one time. It is not filtered by access.
  *
  * @param states in the order of their dependencies
+ * @param branches likewise
  */
 public record StateSnapshot(
         BarnImage image,
         JobGraph graph,
         Map<Job, JobState> states,
+        Map<Branch, JobState> branches,
         List<QuarantineService.OpenRows> rejected) {
 
     public JobState state(Job job) {
         return states.getOrDefault(job, JobState.CURRENT);
+    }
+
+    public JobState state(Branch branch) {
+        return branches.getOrDefault(branch, JobState.CURRENT);
+    }
+
+    /** Returns a view in which only some branches can make their jobs run. */
+    public StateSnapshot limitedTo(Predicate<Branch> wanted) {
+        return new StateSnapshot(
+                image, graph, JobState.ofJobs(graph, branches, wanted), branches, rejected);
     }
 
     /** Returns the jobs that the caller may see in a herd, or in all herds if that is empty. */
@@ -42,12 +55,17 @@ public record StateSnapshot(
 
     /** Describes each dataset of a job, unless it is a past partition that is current. */
     public Stream<RefreshService.DatasetStatus> describe(Job job, boolean evenPast) {
-        JobState state = state(job);
+        return job.branches.stream().flatMap(it -> describe(it, evenPast));
+    }
+
+    private Stream<RefreshService.DatasetStatus> describe(Branch branch, boolean evenPast) {
+        Job job = branch.job;
+        JobState state = state(branch);
         RunDefinition it = job.definition();
         Optional<EndedRun> built = job.built();
         return job.past && !evenPast && state.state() == DatasetState.CURRENT
                 ? Stream.empty()
-                : job.footprint().outputs().stream()
+                : branch.footprint.outputs().stream()
                         .map(output ->
                                 new RefreshService.DatasetStatus(
                                         it.herd(),

@@ -27,17 +27,7 @@ import java.util.regex.Pattern;
  */
 final class Writes {
     /** A job's output, and when the job last changed it. */
-    record Write(Job job, String uri, Instant changed) {
-
-        boolean replaces() {
-            for (Footprint.Output output : job.footprint().outputs()) {
-                if (output.uri().equals(uri)) {
-                    return output.effect().replaces();
-                }
-            }
-            return false;
-        }
-    }
+    record Write(Job job, Footprint.Output output, Instant changed) {}
 
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{].*");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
@@ -58,18 +48,26 @@ final class Writes {
     Writes(List<Job> jobs, Schemes schemes) {
         this.schemes = schemes;
         for (Job job : jobs) {
-            Map<String, Instant> changed = new HashMap<>();
-            job.footprint().written().forEach(it -> changed.put(it, RunGroup.NEVER));
+            Map<String, Write> writes = new HashMap<>();
+            job.footprint()
+                    .outputs()
+                    .forEach(
+                            it -> writes.putIfAbsent(it.uri(), new Write(job, it, RunGroup.NEVER)));
             for (Job.Version version : job.versions) {
-                version.footprint()
-                        .outputs()
-                        .forEach(it ->
-                                changed.merge(
-                                        it.uri(), changed(version.runs(), it), RunGroup::later));
+                for (Footprint.Output output : version.footprint().outputs()) {
+                    if (!OutputHistory.untouched(job, version, output)) {
+                        writes.merge(
+                                output.uri(),
+                                new Write(job, output, changed(version.runs(), output)),
+                                (one, other) ->
+                                        new Write(
+                                                job,
+                                                one.output(),
+                                                RunGroup.later(one.changed(), other.changed())));
+                    }
+                }
             }
-            changed.forEach((uri, at) ->
-                    byUri.computeIfAbsent(uri, _ -> new ArrayList<>())
-                            .add(new Write(job, uri, at)));
+            writes.forEach((uri, it) -> byUri.computeIfAbsent(uri, _ -> new ArrayList<>()).add(it));
         }
         for (String uri : byUri.keySet()) {
             byPrefix.computeIfAbsent(prefix(uri), _ -> new HashSet<>()).add(uri);

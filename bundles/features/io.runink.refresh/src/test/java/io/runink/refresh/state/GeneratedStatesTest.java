@@ -222,7 +222,7 @@ final class GeneratedStatesTest {
                             it -> Optional.of(pipeline(it).footprint(it.partition())),
                             Schemes.RELEASED);
             jobs.all().forEach(it -> it.accepted.addAll(pipeline(it.definition()).accepted));
-            return StateRules.of(new JobGraph(jobs.all(), Schemes.RELEASED), (_, _) -> false);
+            return Evaluation.ofJobs(jobs.all());
         }
     }
 }

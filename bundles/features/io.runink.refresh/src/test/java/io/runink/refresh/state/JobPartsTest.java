@@ -2,6 +2,8 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.api.task.TaskPart;
+import java.util.stream.Stream;
 import io.runink.api.dag.Node;
 import io.runink.api.run.Bindings;
 import io.runink.api.scheme.Schemes;
@@ -39,7 +41,7 @@ final class JobPartsTest {
             new Footprint(List.of(), List.of(), null, false, false, false, "", "", NODE);
     private static final Footprint LOAD = copy("source", "t0");
     private static final PartDatasets MODELS =
-            new PartDatasets(tables(0), tables(1), tables(1), List.of(), "", false);
+            new PartDatasets(tables(0), tables(1), tables(1), Map.of(), List.of(), "", false);
 
     private final List<RunGroup> runs = new ArrayList<>();
     private final Map<RunDefinition, Footprint> footprints = new HashMap<>();
@@ -107,6 +109,10 @@ final class JobPartsTest {
     }
 
     private Map<Job, JobState> states(Job... expected) {
+        return Evaluation.ofJobs(jobs(expected));
+    }
+
+    private List<Job> jobs(Job... expected) {
         List<Job> jobs =
                 new Jobs(
                                 List.of(expected),
@@ -121,7 +127,7 @@ final class JobPartsTest {
                 erasures,
                 it -> runs.get(Integer.parseInt(it.substring(1))).first(),
                 Schemes.RELEASED);
-        return StateRules.of(new JobGraph(jobs, Schemes.RELEASED), (_, _) -> false);
+        return jobs;
     }
 
     @BeforeEach
@@ -142,6 +148,65 @@ final class JobPartsTest {
         assertThat(states().values())
                 .extracting(JobState::cause)
                 .containsExactly(Cause.NONE, Cause.NONE, Cause.INPUT);
+    }
+
+    /** Creates the parts that 'a>b' describes as a model 'b' that reads 'a'. */
+    private static PartDatasets models(String flow) {
+        return PartDatasets.of(
+                Stream.of(flow.split(" ", -1))
+                        .map(it -> it.split(">", -1))
+                        .map(it ->
+                                new TaskPart(
+                                        it[1],
+                                        it[1],
+                                        "model",
+                                        false,
+                                        TaskPart.Status.SUCCEEDED,
+                                        0,
+                                        null,
+                                        Stream.of(it[0].split("\\+", -1))
+                                                .map(name -> DATABASE + name)
+                                                .toList(),
+                                        it[1].isEmpty()
+                                                ? null
+                                                : new TaskPart.Output(
+                                                        DATABASE + it[1], true, new TreeMap<>()),
+                                        "",
+                                        "r0"))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "t0>a other>b, a",
+        "t0>a a>t500 other>b, a export t500",
+        "t0>a other>b b>t500 a+b>c, a c",
+        "t0>a other>b t0>, a b",
+        "other>a a>b, ''"
+    })
+    void aLoadOutdatesOnlyTheModelsThatDeriveFromIt(String flow, String outdated) {
+        runs.clear();
+        parts.put(run("model", TASK, ""), models(flow));
+        run("export", copy("t500", "export"), "");
+        run("load", LOAD, "");
+
+        Map<String, JobState> states = Evaluation.ofOutputs(jobs());
+        states.values().removeIf(it -> it.cause() == Cause.NONE);
+        assertThat(String.join(" ", states.keySet())).isEqualTo(outdated);
+    }
+
+    @Test
+    void modelsWithTheSameInputsShareOneEvaluation() {
+        parts.put("r1", models("t0>a a>b t0+b>c other>d"));
+        List<Job> jobs = jobs();
+        Evaluation.ofJobs(jobs);
+
+        assertThat(
+                        jobs.stream()
+                                .filter(it -> !it.reported.isEmpty())
+                                .flatMap(it -> it.branches.stream()))
+                .extracting(it -> it.written().size())
+                .containsExactly(3, 1);
     }
 
     @Test
@@ -234,7 +299,13 @@ final class JobPartsTest {
         parts.put(
                 retry,
                 new PartDatasets(
-                        tables(0), tables(1), tables(1), List.of(retry, failed), "", false));
+                        tables(0),
+                        tables(1),
+                        tables(1),
+                        Map.of(),
+                        List.of(retry, failed),
+                        "",
+                        false));
         assertThat(states().values())
                 .extracting(JobState::reason)
                 .anyMatch(it -> it.startsWith("it was built before erasure e1"));

@@ -75,16 +75,16 @@ final class RedeployedJobsTest {
                         Schemes.RELEASED)
                 .addRejected(open(manual));
 
-        assertThat(job.rejected).isEmpty();
+        assertThat(job.rejections).isEmpty();
     }
 
     private static Collection<JobState> states(Jobs jobs) {
-        return StateRules.of(new JobGraph(jobs.all(), Schemes.RELEASED), (_, _) -> false).values();
+        return Evaluation.ofJobs(jobs.all()).values();
     }
 
     private static QuarantineService.OpenRows open(RunRecord run) {
         return new QuarantineService.OpenRows(
-                run, 1, Set.of(), false, Set.of(), Instant.EPOCH, Set.of());
+                run, "", 1, 1, Set.of(), false, Set.of(), Instant.EPOCH, Set.of());
     }
 
     private static Job deployed(RunDefinition run, Footprint footprint) {

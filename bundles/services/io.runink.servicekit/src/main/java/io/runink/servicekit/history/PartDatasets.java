@@ -1,5 +1,6 @@
 package io.runink.servicekit.history;
 
+import java.util.stream.Collectors;
 import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * @param inputs including those that other parts write
  * @param outputs including those of skipped parts
  * @param built the outputs of the parts that passed
+ * @param reads the inputs of the parts that are not checks, by their output, which is empty for
+ *     none
  * @param attempts the runs that built them, because a retry reuses parts
  * @param flow a digest that is equal for runs whose parts have copied the same columns
  * @param damaged whether the parts cannot be read
@@ -27,6 +30,7 @@ public record PartDatasets(
         List<String> inputs,
         List<String> outputs,
         List<String> built,
+        Map<String, List<String>> reads,
         List<String> attempts,
         String flow,
         boolean damaged) {
@@ -44,6 +48,16 @@ public record PartDatasets(
                                 .flatMap(it -> it.inputs().stream())),
                 outputsOf(parts.stream()),
                 outputsOf(parts.stream().filter(it -> it.status().passed())),
+                parts.stream()
+                        .filter(it -> !it.check() || it.output() != null)
+                        .collect(
+                                Collectors.toUnmodifiableMap(
+                                        it -> it.output() == null ? "" : it.output().uri().intern(),
+                                        it -> shared(it.inputs().stream()),
+                                        (one, other) ->
+                                                shared(
+                                                        Stream.concat(
+                                                                one.stream(), other.stream())))),
                 shared(
                         parts.stream()
                                 .filter(it -> it.status().passed() && it.output() != null)
@@ -99,7 +113,8 @@ public record PartDatasets(
                         : known.computeIfAbsent(
                                 stamp, _ -> compact(of(ReportedParts.in(lineage, run))));
             } catch (RuninkException e) {
-                return new PartDatasets(List.of(), List.of(), List.of(), List.of(), run, true);
+                return new PartDatasets(
+                        List.of(), List.of(), List.of(), Map.of(), List.of(), run, true);
             }
         }
 
@@ -109,6 +124,7 @@ public record PartDatasets(
                     first.inputs(),
                     first.outputs(),
                     first.built(),
+                    first.reads(),
                     read.attempts(),
                     first.flow(),
                     false);

@@ -1,0 +1,128 @@
+package io.runink.refresh.state;
+
+import java.util.TreeMap;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import io.runink.servicekit.history.WriteEffect;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Set;
+import java.util.LinkedHashMap;
+import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.history.RunGroup.Period;
+import io.runink.service.quarantine.QuarantineService.OpenRows;
+
+/**
+ * Outputs of a job that have the same inputs and the same history. It is the unit that has a state,
+ * so the rules evaluate such outputs once.
+ */
+public final class Branch {
+    final Job job;
+
+    /** Its outputs, and the inputs that reach them. */
+    final Footprint footprint;
+
+    final OutputHistory history;
+
+    /** The runs that have open rejected rows. */
+    final SortedMap<String, Long> rejected = new TreeMap<>();
+
+    /** The periods in which rows were missing until a later run loaded their keys. */
+    final Map<Period, QuarantineService.Reload> reloaded = new HashMap<>();
+
+    Branch(
+            Job job,
+            List<Footprint.Output> outputs,
+            List<Footprint.Input> inputs,
+            OutputHistory history) {
+        this.job = job;
+        this.footprint = job.footprint().with(inputs, outputs);
+        this.history = history;
+        for (OpenRows open : history.rejections()) {
+            open.loaded()
+                    .forEach(it -> reloaded.put(new Period(open.run().started(), it.until()), it));
+            if (open.rows() > 0) {
+                rejected.merge(open.run().run(), open.rows(), Long::sum);
+            }
+        }
+    }
+
+    /** Groups the outputs of a job. A job without outputs has one branch with all of its inputs. */
+    static List<Branch> of(Job job, Writes writes) {
+        Footprint whole = job.footprint();
+        if (whole.outputs().isEmpty()) {
+            return List.of(
+                    new Branch(job, List.of(), whole.inputs(), OutputHistory.withoutOutputs(job)));
+        }
+        Map<Key, List<Footprint.Output>> groups = new LinkedHashMap<>();
+        for (Footprint.Output output : whole.outputs()) {
+            Key key =
+                    new Key(
+                            output.route().inputs(),
+                            output.effect(),
+                            output.partitioned(),
+                            job.shared == null ? "" : output.node(),
+                            OutputHistory.of(job, output, writes));
+            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(output);
+        }
+        List<Branch> branches = new ArrayList<>();
+        groups.forEach((key, outputs) ->
+                branches.add(
+                        new Branch(
+                                job, outputs, key.inputs().among(whole.inputs()), key.history())));
+        return branches;
+    }
+
+    /**
+     * What the outputs of a branch have in common.
+     *
+     * @param node set if partitions share a bookmark, because their branches must correspond
+     */
+    private record Key(
+            Route.Inputs inputs,
+            WriteEffect effect,
+            boolean partitioned,
+            String node,
+            OutputHistory history) {}
+
+    public Job job() {
+        return job;
+    }
+
+    /** Returns the URIs of its outputs. */
+    public List<String> written() {
+        return footprint.written();
+    }
+
+    /** Returns the partitions with which its inputs share a bookmark; null for none. */
+    @Nullable BookmarkUse shared() {
+        return job.shared != null && footprint.sharesBookmark() ? job.shared : null;
+    }
+
+    /** Returns whether a later partition has advanced the bookmark of its inputs. */
+    boolean superseded() {
+        return shared() != null && job.superseded();
+    }
+
+    /** Returns the corresponding branch of the latest partition that shares its bookmark. */
+    Branch representative() {
+        return superseded() ? in(job.representative()) : this;
+    }
+
+    /** Returns the branch of another partition that has the same sink, or else its first one. */
+    Branch in(Job other) {
+        Set<String> nodes =
+                footprint.outputs().stream()
+                        .map(Footprint.Output::node)
+                        .collect(Collectors.toSet());
+        return other.branches.stream()
+                .filter(it ->
+                        it.footprint.outputs().stream()
+                                .anyMatch(output -> nodes.contains(output.node())))
+                .findFirst()
+                .orElse(other.branches.getFirst());
+    }
+}

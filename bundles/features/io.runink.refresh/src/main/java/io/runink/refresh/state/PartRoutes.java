@@ -1,0 +1,91 @@
+package io.runink.refresh.state;
+
+import java.util.Map;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import io.runink.api.scheme.Schemes;
+import java.util.Set;
+import java.util.List;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.servicekit.history.PartDatasets;
+
+/** Follows the parts of a task from each of its outputs to the datasets that others write. */
+final class PartRoutes {
+    private final Schemes schemes;
+
+    /**
+     * All datasets are stored by their identities, because a declaration may spell them
+     * differently.
+     */
+    private final Map<String, String> identities = new HashMap<>();
+
+    private final Map<String, Set<String>> reads = new HashMap<>();
+    private final Set<String> built = new HashSet<>();
+
+    /** The inputs whose readers are known. Any other may reach every output. */
+    private final Set<String> traced = new HashSet<>();
+
+    private final Map<String, Route> byOutput = new HashMap<>();
+    private final Map<Set<String>, Route> byInputs = new HashMap<>();
+
+    PartRoutes(List<PartDatasets> reports, Set<String> outputs, Schemes schemes) {
+        this.schemes = schemes;
+        outputs.forEach(it -> built.add(identity(it)));
+        Set<String> untraced = new HashSet<>();
+        for (PartDatasets report : reports) {
+            report.reads()
+                    .forEach((output, inputs) -> {
+                        List<String> read = inputs.stream().map(this::identity).toList();
+                        traced.addAll(read);
+                        (output.isEmpty()
+                                        ? untraced
+                                        : reads.computeIfAbsent(
+                                                identity(output), _ -> new HashSet<>()))
+                                .addAll(read);
+                    });
+        }
+        traced.removeAll(untraced);
+    }
+
+    Route of(String output) {
+        return byOutput.computeIfAbsent(
+                identity(output),
+                it ->
+                        reads.containsKey(it)
+                                ? byInputs.computeIfAbsent(origins(it), this::route)
+                                : Route.UNKNOWN);
+    }
+
+    private Route route(Set<String> origins) {
+        return new Route(
+                Set.of(),
+                Set.of(),
+                "",
+                all ->
+                        all.stream()
+                                .filter(it ->
+                                        origins.contains(identity(it.uri()))
+                                                || !traced.contains(identity(it.uri())))
+                                .toList());
+    }
+
+    private Set<String> origins(String output) {
+        Set<String> seen = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(output));
+        while (!open.isEmpty()) {
+            for (String input : reads.getOrDefault(open.pop(), Set.of())) {
+                if (seen.add(input) && built.contains(input)) {
+                    open.push(input);
+                }
+            }
+        }
+        seen.removeIf(built::contains);
+        return seen;
+    }
+
+    private String identity(String uri) {
+        return identities.computeIfAbsent(uri, it -> DatasetOverlap.identity(it, schemes));
+    }
+}

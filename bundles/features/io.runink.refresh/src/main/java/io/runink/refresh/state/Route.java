@@ -1,0 +1,117 @@
+package io.runink.refresh.state;
+
+import io.runink.api.dag.Node;
+import java.util.Map;
+import io.runink.api.plugin.Plugins;
+import io.runink.support.Sha256;
+import io.runink.api.dag.Reachability;
+import io.runink.api.dag.Dag;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import io.runink.api.dag.Program;
+import java.util.HashSet;
+import io.runink.api.dag.TaskNode;
+import java.util.stream.Stream;
+import java.util.Set;
+import java.util.List;
+
+/**
+ * The part of a pipeline that leads to one output.
+ *
+ * @param nodes the nodes whose rows can reach the output, including its own
+ * @param related the nodes that receive rows from any source of the output
+ * @param code a digest of the definitions of {@code nodes}; empty if it is unknown
+ */
+record Route(Set<String> nodes, Set<String> related, String code, Inputs inputs) {
+
+    /** The route of an output that may depend on everything. */
+    static final Route UNKNOWN = new Route(Set.of(), Set.of(), "", all -> all);
+
+    /** Selects the inputs of an output. Outputs with the same inputs share one instance. */
+    interface Inputs {
+        List<Footprint.Input> among(List<Footprint.Input> all);
+    }
+
+    /**
+     * The inputs of a sink.
+     *
+     * @param references the sources that reach it together with another, incremental source
+     */
+    private record Sources(Set<String> names, Set<String> references) implements Inputs {
+        @Override
+        public List<Footprint.Input> among(List<Footprint.Input> all) {
+            return all.stream()
+                    .filter(it -> names.contains(it.source().name()))
+                    .map(it -> references.contains(it.source().name()) ? it : it.alone())
+                    .toList();
+        }
+    }
+
+    /** Returns the routes of the sinks of a compiled DAG, by their names. */
+    static Map<String, Route> of(Dag dag, String digest, Plugins plugins) {
+        Map<String, Route> routes = new HashMap<>();
+        for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
+            Set<String> nodes = Reachability.upstream(dag, sink.name());
+            Set<String> sources = names(dag.nodes(Node.Source.class));
+            sources.retainAll(nodes);
+            Set<String> related = new HashSet<>();
+            sources.forEach(it -> related.addAll(Reachability.downstream(dag, it)));
+            Set<String> references = names(SourceRoles.references(dag, plugins, nodes).stream());
+            routes.put(
+                    sink.name(),
+                    new Route(
+                            nodes,
+                            related,
+                            code(dag, digest, nodes),
+                            new Sources(sources, references)));
+        }
+        return routes;
+    }
+
+    private static Set<String> names(Stream<Node.Source> sources) {
+        return sources.map(Node::name).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String code(Dag dag, String digest, Set<String> nodes) {
+        List<Object> parts = new ArrayList<>();
+        for (Node node : dag.nodes()) {
+            if (nodes.contains(node.name())) {
+                parts.add(node);
+                parts.add(dag.authority(node.name()));
+                contracts(node).map(dag::contract).forEach(parts::add);
+                // The order of a node's edges is that of its inputs.
+                dag.edges().stream().filter(it -> it.to().equals(node.name())).forEach(parts::add);
+                if (Program.of(node).isPresent() || TaskNode.of(node).isPresent()) {
+                    parts.add(digest);
+                } else if (node instanceof Node.Step step
+                        && step.work() instanceof Node.Work.Call) {
+                    // A function can call into any contract file.
+                    dag.sources().entrySet().stream()
+                            .filter(it -> !it.getKey().endsWith(".dsl"))
+                            .forEach(parts::add);
+                }
+            }
+        }
+        return Sha256.hex(parts.toString());
+    }
+
+    private static Stream<String> contracts(Node node) {
+        return switch (node) {
+            case Node.Source it -> Stream.of(it.contract());
+            case Node.Step it -> Stream.of(it.input(), it.output());
+            case Node.Sink it -> Stream.of(it.contract());
+            case Node.Dlq _ -> Stream.empty();
+        };
+    }
+
+    /** Returns whether the output lacks the rows that a node rejects, which is empty if unknown. */
+    boolean passes(String node) {
+        return node.isEmpty() || nodes.isEmpty() || nodes.contains(node);
+    }
+
+    /** Returns whether it reads the source of those rows, where corrections are applied. */
+    boolean sharesSource(String node) {
+        return node.isEmpty() || related.isEmpty() || related.contains(node);
+    }
+}
