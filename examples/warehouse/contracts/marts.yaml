@@ -1,4 +1,4 @@
-# What the models expect of the raw tables. 'runi plan' stops a load that would violate it.
+# What the models expect of the orders. 'runi plan' stops a load that would violate it.
 apiVersion: v3.1.0
 kind: DataContract
 id: marts
@@ -6,14 +6,6 @@ version: 1.0.0
 status: active
 team: { name: analytics }
 schema:
-  - name: raw_customers
-    properties:
-      - { name: customer_id, logicalType: integer, primaryKey: true }
-      - { name: name, logicalType: string, classification: pii }
-      - { name: email, logicalType: string, classification: pii }
-      - { name: country, logicalType: string, required: true }
-      - { name: updated_at, logicalType: timestamp }
-
   - name: raw_orders
     properties:
       - { name: order_id, logicalType: integer, primaryKey: true }
@@ -27,9 +19,3 @@ schema:
             arguments: { validValues: [placed, shipped, canceled] }
             mustBe: 0
       - { name: updated_at, logicalType: timestamp }
-
-  - name: raw_returns
-    properties:
-      - { name: item_id, logicalType: integer, primaryKey: true }
-      - { name: returned_on, logicalType: date }
-      - { name: sender, logicalType: string, classification: pii }

@@ -1,15 +1,15 @@
-@contract("contracts/shop.yaml")
 @contract("contracts/marts.yaml")
 @golden("golden/build-marts")
 @parameter("vip_revenue", type="decimal(9,2)",
            description="The revenue that makes a customer a VIP")
 @on(dataset="postgres://{warehouse}/raw.order_items")
 Scenario: Build marts
-  @source("postgres://{warehouse}/raw.customers", contract="RawCustomers", name="customers")
-  @source("postgres://{warehouse}/raw.products", contract="Products", name="products")
+  @source(ref="raw.customers", name="customers")
+  @source(ref="raw.products", name="products")
+  # A reference accepts whatever the load writes, but the models rely on the list of statuses.
   @source("postgres://{warehouse}/raw.orders", contract="RawOrders", name="orders")
-  @source("postgres://{warehouse}/raw.order_items", contract="OrderItems", name="items")
-  @source("postgres://{warehouse}/raw.returns", contract="RawReturns", name="returns")
+  @source(ref="raw.order_items", name="items")
+  @source(ref="raw.returns", name="returns")
   @step("sql", name="sales", file="models/sales.sql", from=["orders", "items", "returns"])
   @step("sql", name="daily", file="models/daily_revenue.sql", from=["sales", "products"])
   @step("sql", name="value", file="models/customer_value.sql", from=["sales", "customers"])

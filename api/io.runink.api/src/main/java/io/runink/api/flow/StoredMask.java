@@ -63,6 +63,10 @@ public record StoredMask(AppliedMask mask, boolean computed) {
         List<ColumnOrigin> all = labels.origins(sink, column);
         List<ColumnOrigin> believed = all.stream().filter(ColumnOrigin::likely).toList();
         List<ColumnOrigin> personal = believed.stream().filter(ColumnOrigin::personal).toList();
+        if (personal.isEmpty()
+                && all.stream().anyMatch(it -> it.personal() && it.masks().isEmpty())) {
+            return Optional.empty();
+        }
         return ColumnOrigin.weakestMask(personal.isEmpty() ? believed : personal)
                 .map(mask -> new StoredMask(mask, !all.stream().allMatch(it -> direct(it, mask))));
     }

@@ -2,6 +2,7 @@ package io.runink.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.spi.change.ChangeConnector;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
@@ -74,7 +75,8 @@ final class SourceReferenceTest {
                                             "user=text::a",
                                             "ca=file::a",
                                             "at=text::a",
-                                            "since=text::a"),
+                                            "since=text::a",
+                                            ChangeConnector.OPTION),
                                     options(
                                             "user=text::a",
                                             "ca=file::a",
@@ -209,6 +211,20 @@ final class SourceReferenceTest {
         assertThat(dag.parameters())
                 .map(Parameter::fallback)
                 .isEqualTo(uri.contains("{land}") ? List.of("DE") : List.of());
+    }
+
+    @Test
+    void aReaderOfAllChangesHasTheirKindAndNoKey() throws IOException {
+        scenario("load", MASKED + "@sink(\"store://db/x/people\", mode=\"merge\")");
+
+        scenario(
+                "reader",
+                "@source(ref=\"people\", changes=\"all\")\n@sink(\"csv://log/\", mode=\"append\")");
+
+        Contract contract = contract(workspace.compile("reader.dsl").orThrow().dag());
+
+        assertThat(contract.fields().getLast().sourceName()).isEqualTo(ChangeConnector.KIND);
+        assertThat(contract.key()).isEmpty();
     }
 
     @Test

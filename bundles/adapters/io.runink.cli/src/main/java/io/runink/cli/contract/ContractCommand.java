@@ -164,7 +164,10 @@ public final class ContractCommand {
                             defaultValue = "",
                             description = "Output file (default: standard output).")
                     String out,
-            @Option(names = "--masked", description = "Export contracts for reading masked rows.")
+            @Option(
+                            names = "--masked",
+                            description =
+                                    "Export contracts for reading masked rows in another workspace.")
                     boolean masked,
             @Mixin HerdFilter filter) {
         String named = files.getFirst();

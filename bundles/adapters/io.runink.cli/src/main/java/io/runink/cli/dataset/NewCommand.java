@@ -201,6 +201,13 @@ public final class NewCommand implements Callable<Integer> {
                 new GeneratedFiles(
                         generated.created(), generated.kept(), Map.of(), List.of(), notes));
         console.line("  Next: runi run --scenario " + generated.scenario());
+        generated.tables().stream()
+                .findFirst()
+                .map(it -> it.target().replaceFirst(".*/(?=.)", ""))
+                .ifPresent(it ->
+                        console.line(
+                                "  Other scenarios can read a copy with @source(ref=\"%s\")."
+                                        .formatted(it.replace("\"", "\\\""))));
     }
 
     static void print(Console console, GeneratedFiles files) {

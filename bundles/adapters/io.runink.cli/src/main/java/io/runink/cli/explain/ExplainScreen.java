@@ -1,5 +1,7 @@
 package io.runink.cli.explain;
 
+import java.util.Map;
+import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Budget;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -196,16 +198,20 @@ final class ExplainScreen {
         }
         Table columns = new Table("INFERRED", "COLUMNS");
         for (Contract contract : inferred) {
+            Map<String, StoredMask> masks = StoredMask.claimedBy(contract);
             columns.row(
                     contract.name(),
                     contract.fields().stream()
-                            .map(ExplainScreen::column)
+                            .map(it -> column(it, masks.get(it.name())))
                             .collect(Collectors.joining(", ")));
         }
         print(columns);
     }
 
-    private static String column(Field field) {
+    private static String column(Field field, @Nullable StoredMask stored) {
+        if (stored != null) {
+            return field.name() + " " + field.type() + " (masked: " + stored.mask().text() + ")";
+        }
         String mark =
                 field.masking() != null ? " (to be masked)" : field.pii() ? " (personal)" : "";
         return field.name() + " " + field.type() + mark;

@@ -282,7 +282,11 @@ final class SubjectRows {
                         key.column().isEmpty()
                                 ? "subject key"
                                 : "personal column '" + key.column() + "'";
-                unsearched.put(dataset, "it has personal data, but its contract has no " + column);
+                unsearched.put(
+                        dataset,
+                        key.scope().columns(contract).isEmpty()
+                                ? "it has personal data, but its contract has no " + column
+                                : "its " + column + " is masked, and its rows cannot be traced");
             }
             return false;
         }

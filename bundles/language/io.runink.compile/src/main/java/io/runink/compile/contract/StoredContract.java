@@ -1,5 +1,6 @@
 package io.runink.compile.contract;
 
+import io.runink.spi.change.ChangeConnector;
 import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
@@ -40,6 +41,7 @@ public final class StoredContract {
 
     private static final String VALID_FROM = "valid_from";
     private static final String VALID_TO = "valid_to";
+    private static final String CHANGE_KIND = "change_kind";
 
     /** The labels that apply to rows wherever they are read. */
     private static final List<String> GOVERNING = List.of("legal-hold", "retention");
@@ -51,7 +53,9 @@ public final class StoredContract {
         /** They may come from several runs, which replace each other's rows by key. */
         BY_KEY,
         /** They may come from several runs, and repeat any value. */
-        REPEATED
+        REPEATED,
+        /** They are the table's changes, each with its kind. A deletion may have only the key. */
+        CHANGES
     }
 
     private final Dag dag;
@@ -81,12 +85,19 @@ public final class StoredContract {
         List<Field> fields = new ArrayList<>();
         written.fields().forEach(it -> fields.add(stored(it, table)));
         added().filter(it -> written.field(it.name()).isEmpty()).forEach(fields::add);
+        if (extent == Extent.CHANGES) {
+            DataType text = DataType.of(DataType.Kind.STRING);
+            fields.add(
+                    new Field(CHANGE_KIND, CHANGE_KIND, text, false, null, null)
+                            .withNames(ChangeConnector.KIND, null));
+        }
         List<String> key = key(extent);
         Map<String, Rule> rules = new LinkedHashMap<>();
         fields.forEach(it -> types(FieldPath.of(it.name()), it.type(), rules));
         Map<String, String> names = new HashMap<>();
         written.fields().forEach(it -> names.put(it.name(), it.name()));
         trace(sink, names, Map.of()).stream()
+                .filter(_ -> extent != Extent.CHANGES)
                 .filter(it -> it.category() == RuleClass.RECORD || distinct(it, key, extent))
                 .forEach(it -> rules.putIfAbsent(it.id(), it));
         return new Contract(
@@ -151,7 +162,7 @@ public final class StoredContract {
     private List<String> key(Extent extent) {
         List<String> key = Tables.keyed(sink) ? columns.key(sink) : written.key();
         // A table can generate its key, which is then not among the columns.
-        if (extent == Extent.REPEATED
+        if (extent.compareTo(Extent.REPEATED) >= 0
                 || key.isEmpty()
                 || key.stream().anyMatch(it -> written.field(it).isEmpty())) {
             return List.of();

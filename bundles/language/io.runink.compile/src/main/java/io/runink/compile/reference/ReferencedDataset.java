@@ -45,9 +45,10 @@ record ReferencedDataset(
      *
      * @param written the URI of the sink, as its scenario spells it
      * @param uri that URI with the reader's placeholders
+     * @param log whether the reader receives all changes, instead of the rows
      */
     static Optional<ReferencedDataset> of(
-            Dag dag, Node.Sink sink, String written, String uri, Plugins plugins) {
+            Dag dag, Node.Sink sink, String written, String uri, boolean log, Plugins plugins) {
         ConnectorDescriptor connector =
                 DatasetUri.parse(written)
                         .flatMap(it -> plugins.descriptor(it.scheme(), "source"))
@@ -82,7 +83,9 @@ record ReferencedDataset(
                         .named(
                                 name(written),
                                 !files,
-                                extent(sink, connector, pattern(written, uri)));
+                                log
+                                        ? Extent.CHANGES
+                                        : extent(sink, connector, pattern(written, uri)));
         return Optional.of(
                 new ReferencedDataset(
                         nested ? uri + "**" : uri,

@@ -1,5 +1,6 @@
 package io.runink.compile.reference;
 
+import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.compile.scenario.Reference;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.contract.Contract;
@@ -75,7 +76,7 @@ public final class SourceReferences {
                 tags.add(tag);
                 continue;
             }
-            Location place = tag.argument(Reference.KEY).orElseThrow().place();
+
             tag.argument("contract")
                     .ifPresent(it ->
                             problems.add(
@@ -84,8 +85,8 @@ public final class SourceReferences {
                                     "a source with 'ref' has the contract of the sink that it reads",
                                     "remove 'contract', or move it to a following"
                                             + " @step(\"select\", …)"));
-            problems.take(CompilerInputs.read(() -> resolve(reference, place)))
-                    .ifPresent(it -> add(tag, it, place, tags));
+            problems.take(CompilerInputs.read(() -> resolve(reference, tag)))
+                    .ifPresent(it -> add(tag, it, tags));
         }
         return Optional.of(
                         new Scenario(
@@ -121,7 +122,8 @@ public final class SourceReferences {
         return new Node.Source(it.name(), it.uri(), it.contract(), it.enforced(), options);
     }
 
-    private void add(Tag tag, ReferencedDataset dataset, Location place, List<Tag> tags) {
+    private void add(Tag tag, ReferencedDataset dataset, List<Tag> tags) {
+        Location place = place(tag);
         for (Parameter it : dataset.parameters()) {
             if (Stream.concat(scenario.tags().stream(), tags.stream())
                     .noneMatch(other -> declares(other, it.name()))) {
@@ -168,6 +170,10 @@ public final class SourceReferences {
                         it.labels()));
     }
 
+    private static Location place(Tag source) {
+        return source.argument(Reference.KEY).orElseThrow().place();
+    }
+
     private static boolean declares(Tag tag, String parameter) {
         return tag.name().equals("parameter") && tag.text().equals(Optional.of(parameter));
     }
@@ -199,7 +205,8 @@ public final class SourceReferences {
                 && (sink.file().isEmpty() || sink.file().equals(Producers.file(request)));
     }
 
-    private Outcome<ReferencedDataset> resolve(Reference reference, Location place) {
+    private Outcome<ReferencedDataset> resolve(Reference reference, Tag tag) {
+        Location place = place(tag);
         List<Sink> all = producers.sinks(request);
         List<Sink> others = all.stream().filter(it -> !own(it)).toList();
         List<Sink> found = reference.matches(others, Sink::uri);
@@ -215,7 +222,7 @@ public final class SourceReferences {
                             "write " + suggested(uris, others)));
         }
         List<Outcome<ReferencedDataset>> results =
-                found.stream().map(it -> describe(reference, it, place)).distinct().toList();
+                found.stream().map(it -> describe(reference, it, tag)).distinct().toList();
         return results.stream()
                 .filter(it -> results.size() == 1 || it instanceof Outcome.Refused<?>)
                 .findFirst()
@@ -301,7 +308,8 @@ public final class SourceReferences {
                         "correct that error first");
     }
 
-    private Outcome<ReferencedDataset> describe(Reference reference, Sink sink, Location place) {
+    private Outcome<ReferencedDataset> describe(Reference reference, Sink sink, Tag tag) {
+        Location place = place(tag);
         return switch (producers.compile(request, sink, place)) {
             case Outcome.Refused<Dag> it ->
                     Outcome.refused(
@@ -310,11 +318,13 @@ public final class SourceReferences {
                                     it.problems().getFirst(),
                                     place));
             case Outcome.Done<Dag> it ->
-                    describe(it.value(), sink, reference.read(sink.uri()), place);
+                    describe(it.value(), sink, reference.read(sink.uri()), tag);
         };
     }
 
-    private Outcome<ReferencedDataset> describe(Dag dag, Sink sink, String uri, Location place) {
+    private Outcome<ReferencedDataset> describe(Dag dag, Sink sink, String uri, Tag tag) {
+        Location place = place(tag);
+        boolean log = tag.texts(ConnectorDescriptor.CHANGES).contains("all");
         if (ReferencedDataset.pattern(sink.uri(), uri)
                 && !plugins.schemes().of(uri).is(DatasetKind.FILES)) {
             return unusable(
@@ -338,7 +348,7 @@ public final class SourceReferences {
                     "rename the parameter");
         }
         return ReferencedDataset.of(
-                        dag, (Node.Sink) dag.node(sink.name()), sink.uri(), uri, plugins)
+                        dag, (Node.Sink) dag.node(sink.name()), sink.uri(), uri, log, plugins)
                 .map(Outcome::done)
                 .orElseGet(() ->
                         unusable(
