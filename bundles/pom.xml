@@ -15,6 +15,7 @@
     <module>libraries/io.runink.duckdb</module>
     <module>libraries/io.runink.json</module>
     <module>libraries/io.runink.ledger</module>
+    <module>libraries/io.runink.dataset</module>
     <module>libraries/io.runink.posix</module>
     <module>libraries/io.runink.relational</module>
     <module>libraries/io.runink.spill</module>

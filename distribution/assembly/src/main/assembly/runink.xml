@@ -135,6 +135,7 @@
         <include>io.runink:io.runink.spill</include>
         <include>io.runink:io.runink.duckdb</include>
         <include>io.runink:io.runink.ledger</include>
+        <include>io.runink:io.runink.dataset</include>
         <include>io.runink:io.runink.service</include>
         <include>io.runink:io.runink.servicekit</include>
         <include>io.runink:io.runink.support</include>

@@ -42,6 +42,11 @@ public final class BarnService implements Barn {
     }
 
     @Override
+    public boolean recordsDatasets() {
+        return node.barn().recordsDatasets();
+    }
+
+    @Override
     public String id() {
         return node.barn().id();
     }

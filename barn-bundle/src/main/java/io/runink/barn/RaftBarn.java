@@ -271,10 +271,18 @@ final class RaftBarn implements Barn, AutoCloseable {
 
     @Override
     public boolean upgraded() {
-        // No feature depends on the twelfth format, which only adds details to reports.
+        return supports(FormatVersion.ELEVENTH);
+    }
+
+    @Override
+    public boolean recordsDatasets() {
+        return supports(FormatVersion.THIRTEENTH);
+    }
+
+    private boolean supports(int version) {
         return !clustered()
-                || versions.supported(FormatVersion.ELEVENTH)
-                || FormatVersion.uses(machine.state(), FormatVersion.ELEVENTH);
+                || versions.supported(version)
+                || FormatVersion.uses(machine.state(), version);
     }
 
     /**

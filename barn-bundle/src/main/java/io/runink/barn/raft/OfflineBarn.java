@@ -142,7 +142,8 @@ public final class OfflineBarn {
                 image.runs(),
                 image.assignments(),
                 image.recorded(),
-                new Governance(all.vaults(), all.policies(), all.sessions()),
+                new Governance(all.vaults(), all.policies(), all.sessions())
+                        .withDatasets(all.datasets()),
                 image.bookmarks(),
                 image.progress(),
                 image.automation(),

@@ -37,6 +37,7 @@ final class House {
                     "io.runink.posix",
                     "io.runink.cel",
                     "io.runink.ledger",
+                    "io.runink.dataset",
                     "io.runink.spill",
                     "io.runink.duckdb",
                     "io.runink.support",

@@ -59,10 +59,14 @@ public interface Barn {
     }
 
     /**
-     * Returns, without waiting, whether every node is known to support all features of this
-     * version.
+     * Returns, without waiting, whether every node is known to support all features of version 1.1.
      */
     default boolean upgraded() {
+        return alone();
+    }
+
+    /** Returns, without waiting, whether every node is known to support dataset records. */
+    default boolean recordsDatasets() {
         return alone();
     }
 

@@ -169,16 +169,30 @@ public sealed interface BarnCommand {
      * <p>Source bookmarks are committed atomically with the run. The command is also rejected if a
      * bookmark has moved since the run read it, so that two runs never append the same rows, or
      * while another run is publishing the same output.
+     *
+     * @param datasets what the run has read and written, as in {@link RecordDatasets}; may be empty
      */
     record CommitRun(
             String run,
             long token,
             List<Publication> publications,
             @Nullable RunReport report,
-            SortedMap<String, Bookmark> bookmarks)
+            SortedMap<String, Bookmark> bookmarks,
+            String datasets)
             implements BarnCommand {
         public CommitRun {
             bookmarks = Bookmark.fixed(bookmarks);
+            datasets = datasets == null ? "" : datasets;
+        }
+
+        /** Creates a commit that changes no dataset record. */
+        public CommitRun(
+                String run,
+                long token,
+                List<Publication> publications,
+                @Nullable RunReport report,
+                SortedMap<String, Bookmark> bookmarks) {
+            this(run, token, publications, report, bookmarks, "");
         }
 
         /** Creates a commit without bookmarks. */
@@ -205,10 +219,22 @@ public sealed interface BarnCommand {
             long token,
             List<Publication> publications,
             RunReport report,
-            SortedMap<String, Bookmark> bookmarks)
+            SortedMap<String, Bookmark> bookmarks,
+            String datasets)
             implements BarnCommand {
         public HoldRun {
             bookmarks = Bookmark.fixed(bookmarks);
+            datasets = datasets == null ? "" : datasets;
+        }
+
+        /** Creates a hold that changes no dataset record. */
+        public HoldRun(
+                String run,
+                long token,
+                List<Publication> publications,
+                RunReport report,
+                SortedMap<String, Bookmark> bookmarks) {
+            this(run, token, publications, report, bookmarks, "");
         }
 
         /** Creates a hold without bookmarks. */
@@ -393,6 +419,14 @@ public sealed interface BarnCommand {
     record RecordDecision(
             String user, String action, String herd, String resource, boolean permitted, String why)
             implements BarnCommand {}
+
+    /**
+     * Changes dataset records.
+     *
+     * @param run the run that reports the update; empty for none
+     * @param update in the form of {@code io.runink.dataset}
+     */
+    record RecordDatasets(String run, String update) implements BarnCommand {}
 
     /** A user's command, which policies must permit. Other commands are the platform's own. */
     record As(Principal who, BarnCommand command) implements BarnCommand {}

@@ -174,6 +174,10 @@ public sealed interface BarnRecord {
     /** The new value of a fact; null if it was removed. */
     record FactPut(String key, @Nullable String value) implements BarnRecord {}
 
+    /** The new text of some dataset records, and the keys of those that were removed. */
+    record DatasetsPut(SortedMap<String, String> entries, List<String> removed)
+            implements BarnRecord {}
+
     /**
      * Notifies a watcher that changes up to this revision were compacted before delivery. The
      * watcher must reread the image, and then receives subsequent changes. Never logged.

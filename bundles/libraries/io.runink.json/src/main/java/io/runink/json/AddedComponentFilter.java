@@ -1,7 +1,5 @@
 package io.runink.json;
 
-import io.runink.api.run.Bindings;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
@@ -27,6 +25,7 @@ import io.runink.api.notice.Notice;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
 import io.runink.api.plan.SlicePlan;
+import io.runink.api.run.Bindings;
 import io.runink.api.run.QueuedRun;
 import io.runink.api.run.Reach;
 import io.runink.api.run.RunOrigin;
@@ -80,8 +79,8 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(RunReport.Changes.class, Set.of("differing")),
                     Map.entry(Node.Dlq.class, Set.of("options")),
                     Map.entry(RunRecord.Publication.class, Set.of("access")),
-                    Map.entry(BarnCommand.CommitRun.class, Set.of("bookmarks")),
-                    Map.entry(BarnCommand.HoldRun.class, Set.of("bookmarks")),
+                    Map.entry(BarnCommand.CommitRun.class, Set.of("bookmarks", "datasets")),
+                    Map.entry(BarnCommand.HoldRun.class, Set.of("bookmarks", "datasets")),
                     Map.entry(BarnCommand.EndRun.class, Set.of("retry", "token")),
                     Map.entry(BarnImage.class, Set.of("bookmarks", "progress", "nodes")),
                     Map.entry(Herd.class, Set.of("shared", "weight", "guaranteed", "environment")),
@@ -92,7 +91,7 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(BarnCommand.PlaceRun.class, Set.of("guests")),
                     Map.entry(Placement.class, Set.of("near")),
                     Map.entry(Notice.class, Set.of("deliveries", "cause")),
-                    Map.entry(Governance.class, Set.of("sessions", "facts")),
+                    Map.entry(Governance.class, Set.of("sessions", "facts", "datasets")),
                     Map.entry(
                             Deployment.class,
                             Set.of("engine", "project", "parameters", "workflow")),

@@ -48,8 +48,9 @@ public record AuthorizedBarn(Barn barn, Principal who, Authorizer authorizer, In
         return barn.watch(
                 after,
                 change -> {
-                    // No user sees facts, so they do not cost a read of the image.
+                    // No user sees these, so they do not cost a read of the image.
                     if (!(change.record() instanceof BarnRecord.FactPut)
+                            && !(change.record() instanceof BarnRecord.DatasetsPut)
                             && sees(change.record(), barn.image())) {
                         listener.accept(change);
                     }
@@ -195,7 +196,7 @@ public record AuthorizedBarn(Barn barn, Principal who, Authorizer authorizer, In
             case BarnRecord.PolicyPut put -> may(Action.POLICY_READ, put.policy().herd(), image);
             // Session IDs cannot be misused, but users need not see who is signed in.
             case BarnRecord.SessionPut _, BarnRecord.SessionsEnded _ -> false;
-            case BarnRecord.FactPut _ -> false;
+            case BarnRecord.FactPut _, BarnRecord.DatasetsPut _ -> false;
             case BarnRecord.Compacted _ -> true;
         };
     }

@@ -106,7 +106,8 @@ final class Decider {
             case BarnCommand.PutSession put -> Sessions.decide(put, image);
             case BarnCommand.EndSessions end -> Sessions.decide(end, image);
             case BarnCommand.PutFacts put -> FactChanges.decide(put, image);
-            case BarnCommand.RecordDecision _ -> Decision.nothing();
+            // PolicyEnforcement adds the changes of datasets.
+            case BarnCommand.RecordDecision _, BarnCommand.RecordDatasets _ -> Decision.nothing();
             // These need the time, so PolicyEnforcement passes them to the method below.
             case BarnCommand.ChangeWorkflow _ -> throw new IllegalArgumentException("no time");
             case As as -> throw new IllegalArgumentException("unauthorized command of " + as.who());

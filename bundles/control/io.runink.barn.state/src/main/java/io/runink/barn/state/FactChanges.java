@@ -48,7 +48,8 @@ final class FactChanges {
                 governance.vaults(),
                 governance.policies(),
                 governance.sessions(),
-                put.value() == null ? facts.minus(put.key()) : facts.plus(put.key(), put.value()));
+                put.value() == null ? facts.minus(put.key()) : facts.plus(put.key(), put.value()),
+                governance.datasets());
     }
 
     /** Returns the resource for the decision log: the feature, since keys may be many. */

@@ -13,6 +13,7 @@ import io.runink.api.run.QueuedRun;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunReport;
 import io.runink.barn.state.format.EleventhFormat;
+import io.runink.barn.state.format.ThirteenthFormat;
 import io.runink.barn.state.format.TwelfthFormat;
 import io.runink.support.run.RunAttributes;
 import java.util.Collection;
@@ -73,8 +74,11 @@ public final class FormatVersion {
     /** See {@link TwelfthFormat}. No command requires it. */
     public static final int TWELFTH = 12;
 
+    /** See {@link ThirteenthFormat}. Every run uses it as soon as all nodes support it. */
+    public static final int THIRTEENTH = 13;
+
     /** The newest version that this code can read. */
-    public static final int NEWEST = TWELFTH;
+    public static final int NEWEST = THIRTEENTH;
 
     private FormatVersion() {}
 
@@ -85,6 +89,7 @@ public final class FormatVersion {
             case BarnCommand.As as when !as.who().groups().isEmpty() ->
                     Math.max(SECOND, of(as.command()));
             case BarnCommand.As as -> of(as.command());
+            case BarnCommand it when ThirteenthFormat.usedBy(it) -> THIRTEENTH;
             case BarnCommand it when EleventhFormat.usedBy(it) -> ELEVENTH;
             case BarnCommand.EndRun it when reuses(it.report()) -> TENTH;
             case BarnCommand.CommitRun it when reuses(it.report()) -> TENTH;
@@ -262,6 +267,7 @@ public final class FormatVersion {
 
     private static int of(BarnRecord record) {
         return switch (record) {
+            case BarnRecord it when ThirteenthFormat.usedBy(it) -> THIRTEENTH;
             case BarnRecord it when TwelfthFormat.usedBy(it) -> TWELFTH;
             case BarnRecord it when EleventhFormat.usedBy(it) -> ELEVENTH;
             case BarnRecord.RunEnded it when reuses(it.report()) -> TENTH;
@@ -333,6 +339,9 @@ public final class FormatVersion {
     /** Returns the version of a snapshot of this state. */
     public static int of(State state) {
         BarnImage image = state.image();
+        if (ThirteenthFormat.usedBy(image)) {
+            return THIRTEENTH;
+        }
         if (TwelfthFormat.usedBy(image)) {
             return TWELFTH;
         }

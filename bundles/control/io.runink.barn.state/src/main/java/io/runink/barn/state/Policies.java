@@ -31,6 +31,10 @@ final class Policies {
         SortedMap<String, PolicyVersion> policies = new TreeMap<>(governance.policies());
         policies.put(put.policy().herd(), new PolicyVersion(put.version(), put.policy()));
         return new Governance(
-                governance.vaults(), policies, governance.sessions(), governance.facts());
+                governance.vaults(),
+                policies,
+                governance.sessions(),
+                governance.facts(),
+                governance.datasets());
     }
 }

@@ -23,7 +23,9 @@ import io.runink.barn.state.contract.ContractRules;
 import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.decision.Decision;
 import io.runink.barn.state.format.EleventhFormat;
+import io.runink.barn.state.format.ThirteenthFormat;
 import io.runink.barn.state.format.TwelfthFormat;
+import io.runink.barn.state.output.DatasetChanges;
 import io.runink.barn.state.output.OtherSpellings;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.task.TaskRules;
@@ -218,8 +220,13 @@ public record PolicyEnforcement(
                         at,
                         upgraded);
         // A new leader cannot ask a stopped node for its version, but the state may prove it.
+        boolean thirteenth =
+                supported.test(FormatVersion.THIRTEENTH)
+                        || ThirteenthFormat.usedBy(command)
+                        || ThirteenthFormat.usedBy(image);
         boolean eleventh =
-                supported.test(FormatVersion.ELEVENTH)
+                thirteenth
+                        || supported.test(FormatVersion.ELEVENTH)
                         || EleventhFormat.usedBy(command)
                         || EleventhFormat.usedBy(image);
         Stream<BarnRecord> stored =
@@ -227,14 +234,16 @@ public record PolicyEnforcement(
                         ? RunAlerts.resolving(told.records(), image).stream()
                                 .map(it -> RunSpans.timed(it, image, at))
                         : told.records().stream().flatMap(EleventhFormat::forOlderNodes);
-        if (!supported.test(FormatVersion.TWELFTH)) {
+        if (!thirteenth && !supported.test(FormatVersion.TWELFTH)) {
             stored = stored.map(TwelfthFormat::forOlderNodes);
         }
         OtherSpellings triggers =
                 new OtherSpellings(schemes, (on, it) -> Replay.replay(on, on.revision(), it));
-        return new Decision(
-                WorkerFacts.withRoles(triggers.fired(stored.toList(), image), image),
-                told.refusal());
+        List<BarnRecord> all = triggers.fired(stored.toList(), image);
+        if (thirteenth && told.refusal() == null) {
+            all = DatasetChanges.addedTo(all, command, image, at);
+        }
+        return new Decision(WorkerFacts.withRoles(all, image), told.refusal());
     }
 
     /**
@@ -350,6 +359,7 @@ public record PolicyEnforcement(
             case BarnCommand.PutSession _, BarnCommand.EndSessions _ ->
                     work(Policy.ALL, "sessions");
             case BarnCommand.PutFacts put -> work(Policy.ALL, FactChanges.feature(put));
+            case BarnCommand.RecordDatasets it -> work(herd(it.run(), image), "datasets");
             // Reserved for the platform, so that users cannot forge entries.
             case BarnCommand.RecordDecision _ -> work(Policy.ALL, "decisions");
             case As within ->

@@ -33,6 +33,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.workflow.Workflow;
+import io.runink.barn.state.output.DatasetChanges;
 import io.runink.barn.state.output.EndedRuns;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.workflow.WorkflowRecords;
@@ -127,6 +128,8 @@ public final class Replay {
                     governed(image, index, Sessions.replay(image.governance(), ended));
             case BarnRecord.FactPut put ->
                     governed(image, index, FactChanges.replay(image.governance(), put));
+            case BarnRecord.DatasetsPut put ->
+                    governed(image, index, DatasetChanges.replay(image.governance(), put));
             case Compacted _ -> advanced(image, index);
         };
     }

@@ -73,13 +73,21 @@ final class Sessions {
         SortedMap<String, Session> sessions = new TreeMap<>(governance.sessions());
         sessions.put(put.id(), put.session());
         return new Governance(
-                governance.vaults(), governance.policies(), sessions, governance.facts());
+                governance.vaults(),
+                governance.policies(),
+                sessions,
+                governance.facts(),
+                governance.datasets());
     }
 
     static Governance replay(Governance governance, SessionsEnded ended) {
         SortedMap<String, Session> sessions = new TreeMap<>(governance.sessions());
         sessions.keySet().removeAll(ended.ids());
         return new Governance(
-                governance.vaults(), governance.policies(), sessions, governance.facts());
+                governance.vaults(),
+                governance.policies(),
+                sessions,
+                governance.facts(),
+                governance.datasets());
     }
 }

@@ -107,6 +107,10 @@ final class Vaults {
         SortedMap<String, Vault> vaults = new TreeMap<>(governance.vaults());
         vaults.put(herd, new Vault(needed, secrets));
         return new Governance(
-                vaults, governance.policies(), governance.sessions(), governance.facts());
+                vaults,
+                governance.policies(),
+                governance.sessions(),
+                governance.facts(),
+                governance.datasets());
     }
 }

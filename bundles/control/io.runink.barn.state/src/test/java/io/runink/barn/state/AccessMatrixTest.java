@@ -29,6 +29,7 @@ import io.runink.barn.state.decision.BarnError;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.NodeBarn;
 import io.runink.barn.state.testing.Samples;
+import io.runink.dataset.DatasetUpdate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,6 +172,7 @@ final class AccessMatrixTest {
                                 Samples.START),
                         new BarnCommand.EndSessions(List.of("digest-" + herd)),
                         new BarnCommand.PutFacts(List.of()),
+                        new DatasetUpdate.Imported().command(),
                         new BarnCommand.JoinNode(Samples.offer("n9"), 1, Samples.START),
                         new BarnCommand.DrainNode("n9", Samples.START, Samples.START),
                         new BarnCommand.ResumeNode("n9", Samples.START),

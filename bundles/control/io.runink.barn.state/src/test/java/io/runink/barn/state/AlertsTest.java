@@ -247,7 +247,7 @@ final class AlertsTest {
                 .extracting(Notice::run, Notice::count)
                 .containsExactly(tuple("r2", 2));
         assertThat(notice("rejected/r1").pending()).containsOnlyKeys("many");
-        assertThat(FormatVersion.of(state)).isEqualTo(FormatVersion.ELEVENTH);
+        assertThat(FormatVersion.of(state)).isEqualTo(FormatVersion.THIRTEENTH);
         assertThat(Snapshot.parse(Snapshot.of(1, 9, state).bytes(), "s").state()).isEqualTo(state);
     }
 

@@ -366,11 +366,16 @@ final class FormatVersionTest {
     void runsHaveSpansFromTheTimeThatAllNodesSupportThem() {
         State before = after(Samples.farm(), Samples.enqueue("r1"));
         assertThat(before.image().runs().values()).extracting(RunRecord::span).containsOnlyNulls();
+        PolicyEnforcement eleventh =
+                new PolicyEnforcement(
+                        Samples.GATE.authorizer(),
+                        Samples.GATE.clock(),
+                        it -> it <= FormatVersion.ELEVENTH);
         long revision = before.image().revision();
         LogEntry timed =
                 new LogEntry(
                         revision,
-                        List.of(before.decide(Samples.GATE, "other", 1, Samples.enqueue("r2"))));
+                        List.of(before.decide(eleventh, "other", 1, Samples.enqueue("r2"))));
         assertThat(timed.v()).isEqualTo(FormatVersion.ELEVENTH);
 
         // This leader cannot ask all nodes, but the state shows that they are upgraded.

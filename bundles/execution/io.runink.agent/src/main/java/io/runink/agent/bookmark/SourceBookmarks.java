@@ -163,6 +163,12 @@ public final class SourceBookmarks {
         return from;
     }
 
+    /** Returns whether a source reads all of its rows. */
+    public boolean fromStart(String source) {
+        LogBookmark log = logs().get(source);
+        return (log == null ? from().getOrDefault(source, "") : log.position()).isEmpty();
+    }
+
     /**
      * Returns the entries to commit with the run.
      *

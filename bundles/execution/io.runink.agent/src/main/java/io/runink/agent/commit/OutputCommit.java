@@ -212,11 +212,13 @@ public final class OutputCommit {
      *
      * @param known the report so far, for crash recovery
      * @param bookmarks the bookmarks that the run's sources advanced
+     * @param datasets see {@link DatasetRecorder#commit}
      */
     public void commit(
             List<RunRecord.Publication> publications,
             RunReport known,
-            SortedMap<String, Bookmark> bookmarks)
+            SortedMap<String, Bookmark> bookmarks,
+            String datasets)
             throws InterruptedException {
 
         locks.lock(assignment.run(), targets()).ifPresent(this::refuseOutstanding);
@@ -230,7 +232,8 @@ public final class OutputCommit {
                         assignment.token(),
                         queue.visible(publications),
                         known,
-                        bookmarks);
+                        bookmarks,
+                        datasets);
         try {
             new PublishGate(barn).commit(commit);
         } catch (RuninkException e) {
@@ -295,7 +298,8 @@ public final class OutputCommit {
     public RunReport hold(
             List<RunRecord.Publication> publications,
             RunReport report,
-            SortedMap<String, Bookmark> bookmarks)
+            SortedMap<String, Bookmark> bookmarks,
+            String datasets)
             throws InterruptedException {
         state = State.HELD;
         RetryingBarn patient = new RetryingBarn(barn);
@@ -305,7 +309,8 @@ public final class OutputCommit {
                         assignment.token(),
                         queue.visible(publications),
                         report,
-                        bookmarks);
+                        bookmarks,
+                        datasets);
         try {
             long _ = patient.ask(() -> barn.submit(hold));
             return report;

@@ -1,6 +1,7 @@
 package io.runink.agent.run;
 
 import io.runink.agent.bookmark.SourceBookmarks;
+import io.runink.agent.commit.DatasetRecorder;
 import io.runink.agent.commit.DeadLetterArchive;
 import io.runink.agent.commit.DetachedQueue;
 import io.runink.agent.commit.OutputCommit;
@@ -33,6 +34,7 @@ import io.runink.api.run.RunProgress;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
+import io.runink.api.secret.SecretProvider;
 import io.runink.api.slice.SliceMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +67,8 @@ public final class RunSupervisor implements Runnable {
     private final RunEventQueue events = new RunEventQueue();
     private final RunStreams wires;
     private final TaskPhase task;
+    private final SinkCoverage coverage;
+    private final DatasetRecorder datasets;
     private final EgressProxy egress = new EgressProxy();
     private final List<Problem> warnings = new ArrayList<>();
     private volatile long inputBytes;
@@ -107,6 +111,10 @@ public final class RunSupervisor implements Runnable {
         this.wires =
                 new RunStreams(
                         context.services().wires(), assignment, assignment.agent(), events::wake);
+        this.coverage = SinkCoverage.of(assignment, compiled, plugins, bookmarks.logs());
+        SecretProvider secrets = context.services().secrets().apply(assignment.run());
+        this.datasets =
+                new DatasetRecorder(assignment, record, compiled, image, barn, plugins, secrets);
         this.processes =
                 new RunProcesses(
                         queue.redirected(),
@@ -115,7 +123,7 @@ public final class RunSupervisor implements Runnable {
                         archive,
                         context.services(),
                         bookmarks,
-                        SinkCoverage.of(assignment, compiled, plugins, bookmarks.logs()),
+                        coverage,
                         egress,
                         wires,
                         events,
@@ -123,7 +131,8 @@ public final class RunSupervisor implements Runnable {
         this.task =
                 new TaskPhase(
                         RunTask.of(archive.dag(), assignment, record, image, barn, context.clock())
-                                .orElse(null));
+                                .orElse(null),
+                        datasets);
         warnings.addAll(RemoteSlices.told(assignment));
         warnings.addAll(queue.warnings());
     }
@@ -249,6 +258,9 @@ public final class RunSupervisor implements Runnable {
                             context, record, archive.dag(), wires.slices(), grants, warnings::add);
             processes.start(grants);
             stages.ended("launch");
+            if (commit.visible()) {
+                datasets.prepare();
+            }
             WorkPhase phase = new WorkPhase(assignment.run(), processes, events);
             phase.await(grants, archive.dag().policy().timeoutMillis(), task);
             stages.ended("work");
@@ -279,15 +291,23 @@ public final class RunSupervisor implements Runnable {
 
     /** Runs both phases of the commit. */
     private void commit(List<RunRecord.Publication> publications) throws InterruptedException {
+        RunReport known = report(RunStatus.COMMITTING, List.of()).withoutRuleTimes();
         commit.commit(
                 publications,
-                report(RunStatus.COMMITTING, List.of()).withoutRuleTimes(),
-                commit.visible() ? bookmarks.moved(processes.reached()) : new TreeMap<>());
+                known,
+                commit.visible() ? bookmarks.moved(processes.reached()) : new TreeMap<>(),
+                used(known));
         commit.publish(publications);
         processes.tell(
                 commit.visible()
                         ? new SliceMessage.Commit(assignment.token())
                         : new SliceMessage.Leave());
+    }
+
+    private String used(RunReport report) throws InterruptedException {
+        return commit.visible()
+                ? datasets.commit(report, bookmarks::fromStart, coverage.complete())
+                : "";
     }
 
     private List<Problem> holds() {
@@ -315,7 +335,8 @@ public final class RunSupervisor implements Runnable {
         return commit.hold(
                 commit.publications(processes.slices()),
                 report,
-                bookmarks.moved(processes.reached()));
+                bookmarks.moved(processes.reached()),
+                used(report));
     }
 
     private RunReport report(RunStatus status, List<Problem> problems) {

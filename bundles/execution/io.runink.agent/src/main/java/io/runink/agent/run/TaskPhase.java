@@ -1,6 +1,7 @@
 package io.runink.agent.run;
 
 import io.runink.agent.commit.Cancellations;
+import io.runink.agent.commit.DatasetRecorder;
 import io.runink.agent.depot.RunReplica;
 import io.runink.agent.error.AgentError;
 import io.runink.agent.report.Reports;
@@ -32,10 +33,20 @@ final class TaskPhase {
     private final @Nullable RunTask task;
     private volatile @Nullable PartLog parts;
     private @Nullable RunReplica replica;
+    private final @Nullable DatasetRecorder datasets;
     private boolean called;
 
-    TaskPhase(@Nullable RunTask task) {
+    /** Whether the task may have had an effect that the dataset records do not have yet. */
+    private boolean writing;
+
+    /** Creates the phase of a run without a task. */
+    TaskPhase() {
+        this(null, null);
+    }
+
+    TaskPhase(@Nullable RunTask task, @Nullable DatasetRecorder datasets) {
         this.task = task;
+        this.datasets = datasets;
     }
 
     /** Returns whether the run has started before, and was returned to the queue. */
@@ -133,6 +144,7 @@ final class TaskPhase {
             if (step.isPresent()) {
                 record(task, step.get());
             }
+            endWriting(false);
             if (task.waits()) {
                 task.requeue();
                 LOG.info("run waits");
@@ -148,11 +160,26 @@ final class TaskPhase {
         if (parts != null && step.phase() == Phase.DONE) {
             parts.check();
             running.announce(parts);
+            // A job that an earlier placement started has written until now.
+            writing = true;
+            endWriting(true);
         }
         if (parts != null && replica != null && begins(step)) {
             running.secure(parts, replica);
+            if (datasets != null) {
+                datasets.beginTask(parts.all());
+            }
+            writing = true;
         }
         running.record(step);
+    }
+
+    private void endWriting(boolean finished) throws InterruptedException {
+        PartLog log = parts;
+        if (writing && datasets != null && log != null) {
+            datasets.endTask(log.all(), finished);
+            writing = false;
+        }
     }
 
     private static boolean begins(TaskStep step) {

@@ -24,7 +24,7 @@ record WorkPhase(String run, RunProcesses processes, RunEventQueue events) {
 
     /** Waits for the slices of a run that another node coordinates. */
     void await(Grants grants, long timeoutMillis) throws InterruptedException {
-        await(grants, timeoutMillis, new TaskPhase(null));
+        await(grants, timeoutMillis, new TaskPhase());
     }
 
     /**

@@ -213,6 +213,11 @@ public final class PartLog {
                                 it -> new TaskPart.Progress(it.status(), it.state())));
     }
 
+    /** Returns the parts as they were last reported. */
+    public synchronized List<TaskPart> all() {
+        return List.copyOf(parts.values());
+    }
+
     /** Returns the URIs of the datasets that were built successfully. */
     synchronized List<String> built() {
         return parts.values().stream()

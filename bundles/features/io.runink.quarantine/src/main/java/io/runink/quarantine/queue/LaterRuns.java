@@ -17,7 +17,7 @@ import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.nio.file.Files;
 import java.util.BitSet;
 import java.util.Collections;

@@ -13,7 +13,7 @@ import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.RowLookup;
 import io.runink.api.table.SinkColumns;
 import io.runink.quarantine.queue.RejectedRow;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -13,7 +13,7 @@ import io.runink.api.plugin.StepTrait;
 import io.runink.api.run.RowBalance;
 import io.runink.api.run.RunReport;
 import io.runink.api.table.Tables;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;

@@ -11,7 +11,7 @@ import io.runink.refresh.state.Job;
 import io.runink.refresh.state.JobState;
 import io.runink.refresh.state.StateSnapshot;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import io.runink.support.run.RunAttributes;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.runink.refresh.state;
 
 import io.runink.service.history.RunGroup.Period;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.runink.refresh.state;
 import java.util.TreeMap;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.util.Map;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -18,7 +18,7 @@ import io.runink.api.scheme.DatasetTraits;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import io.runink.spi.connector.ColumnNames;
 import java.net.URI;
 import java.nio.file.Path;

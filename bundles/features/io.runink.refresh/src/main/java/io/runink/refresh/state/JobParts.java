@@ -7,7 +7,7 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
 import io.runink.service.history.EndedRun;
 import io.runink.servicekit.history.PartDatasets;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

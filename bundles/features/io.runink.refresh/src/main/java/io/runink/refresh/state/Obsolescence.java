@@ -1,6 +1,6 @@
 package io.runink.refresh.state;
 
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import org.jspecify.annotations.Nullable;
 import java.util.stream.Collectors;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scheme.DatasetKind;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.servicekit.history.PartDatasets;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
 import java.net.URI;

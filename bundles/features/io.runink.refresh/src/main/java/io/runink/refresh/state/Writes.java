@@ -6,7 +6,7 @@ import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.Schemes;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

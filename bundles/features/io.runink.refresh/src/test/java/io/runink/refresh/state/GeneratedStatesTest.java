@@ -7,7 +7,7 @@ import io.runink.refresh.state.SimulatedPipeline.Reads;
 import io.runink.refresh.state.SimulatedPipeline.Shape;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;

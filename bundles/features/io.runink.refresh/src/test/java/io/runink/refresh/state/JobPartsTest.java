@@ -15,7 +15,7 @@ import io.runink.service.history.Timeline;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.history.PartDatasets;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,7 +12,7 @@ import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.history.Timeline;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

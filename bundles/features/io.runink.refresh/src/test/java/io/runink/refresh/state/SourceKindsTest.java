@@ -6,7 +6,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.scheme.Schemes;
 import io.runink.refresh.state.SimulatedPipeline.Reads;
 import io.runink.refresh.state.SimulatedPipeline.Shape;
-import io.runink.servicekit.history.WriteEffect;
+import io.runink.dataset.WriteEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

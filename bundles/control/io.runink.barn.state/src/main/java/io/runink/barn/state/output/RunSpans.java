@@ -41,7 +41,7 @@ public final class RunSpans {
                 .orElse(now);
     }
 
-    private static Instant from(RunRecord run) {
+    static Instant from(RunRecord run) {
         RunRecord.Span span = run.span();
         return span == null ? run.started() : span.from();
     }

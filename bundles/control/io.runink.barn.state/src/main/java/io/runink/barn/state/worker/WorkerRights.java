@@ -12,6 +12,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskChange;
 import io.runink.barn.state.decision.BarnError;
+import io.runink.barn.state.output.DatasetChanges;
 import io.runink.barn.state.output.EndedRuns;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -62,9 +63,11 @@ public record WorkerRights(String node, BarnImage image) {
             case BarnCommand.LoseNode it -> it.node().equals(node);
             case BarnCommand.CommitRun it ->
                     mayReport(it.run(), it.publications(), it.report())
+                            && (it.datasets().isEmpty() || mayRecord(it.run(), it.datasets()))
                             && resolvesOnlyItsQueue(it.run(), it.bookmarks().keySet());
             case BarnCommand.HoldRun it ->
                     mayReport(it.run(), it.publications(), it.report())
+                            && (it.datasets().isEmpty() || mayRecord(it.run(), it.datasets()))
                             && resolvesOnlyItsQueue(it.run(), it.bookmarks().keySet());
             case BarnCommand.EndRun it ->
                     mayReport(it.run(), List.of(), it.report()) && isNew(it.retry());
@@ -76,6 +79,7 @@ public record WorkerRights(String node, BarnImage image) {
                                     .isPresent();
             case BarnCommand.ChangeTask(TaskChange.Advance it) ->
                     ownIn(it.run(), it.next().herd()) && namesNoDecider(it);
+            case BarnCommand.RecordDatasets it -> mayRecord(it.run(), it.update());
             case BarnCommand.RaiseNotice(Notice it) ->
                     ownIn(it.run(), it.herd())
                             && it.node().equals(node)
@@ -95,6 +99,11 @@ public record WorkerRights(String node, BarnImage image) {
 
     private boolean ownIn(String run, String herd) {
         return own(run).filter(it -> it.herd().equals(herd)).isPresent();
+    }
+
+    /** A worker reports only the reads and writes of its own runs, in their herd. */
+    private boolean mayRecord(String run, String update) {
+        return own(run).filter(it -> DatasetChanges.concernsOnly(it.herd(), update)).isPresent();
     }
 
     private boolean namesNoDecider(TaskChange.Advance change) {

@@ -1,4 +1,4 @@
-package io.runink.servicekit.history;
+package io.runink.dataset;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;

@@ -1,0 +1,57 @@
+package io.runink.dataset;
+
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.scheme.Schemes;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A file, a table, or the files of all partitions of one source or sink.
+ *
+ * @param uri one of its absolute URIs. Question marks stand for the digits of a partition
+ * @param part the sheet, table or other part of a file, or {@link #QUERY}; empty for all of it
+ */
+public record Dataset(DatasetId id, String uri, String part) {
+
+    /** The part of a database that a query reads, which may be any of its tables. */
+    public static final String QUERY = "(query)";
+
+    /**
+     * Returns the dataset at an absolute URI; empty if rows that are written there are discarded.
+     *
+     * @param catalog see {@link DatasetOverlap#catalog}
+     */
+    public static Optional<Dataset> of(
+            String herd, String uri, String catalog, String part, Schemes schemes) {
+        if (uri.isEmpty() || local(uri).filter(DatasetUri::discards).isPresent()) {
+            return Optional.empty();
+        }
+        // A file is the same in whichever format it is read.
+        String name =
+                local(uri)
+                        .filter(it -> !it.program())
+                        .map(it -> it.path().toString())
+                        .orElseGet(() -> DatasetOverlap.identity(uri, schemes));
+        String qualifier = (catalog + " " + part.toLowerCase(Locale.ROOT)).strip();
+        DatasetId id = new DatasetId(herd, qualifier.isEmpty() ? name : name + "#" + qualifier);
+        return Optional.of(new Dataset(id, uri, part));
+    }
+
+    /** Returns the whole dataset at an absolute URI, in the default catalog. */
+    public static Optional<Dataset> of(String herd, String uri, Schemes schemes) {
+        return of(herd, uri, "", "", schemes);
+    }
+
+    private static Optional<DatasetUri> local(String uri) {
+        return RemoteUri.parse(uri).isPresent() ? Optional.empty() : DatasetUri.parse(uri);
+    }
+
+    /** Returns its URI with placeholders such as <code>{day}</code>, for display. */
+    public String template() {
+        return uri.replace("????-??-??T??", "{hour}")
+                .replace("????-??-??", "{day}")
+                .replace("????-??", "{month}");
+    }
+}

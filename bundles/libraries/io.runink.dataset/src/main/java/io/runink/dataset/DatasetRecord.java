@@ -1,0 +1,116 @@
+package io.runink.dataset;
+
+import io.runink.dataset.DatasetChange.Cause;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What Runink knows about one dataset. Immutable.
+ *
+ * @param layers the rows that Runink has written, least recently written first; empty for a source
+ * @param readers the sources and tasks whose runs have read it
+ * @param changes its latest changes of each cause, oldest first
+ */
+public record DatasetRecord(
+        Dataset dataset, List<Layer> layers, List<Reader> readers, List<DatasetChange> changes) {
+
+    /** For each cause outside runs. Beyond this, the oldest changes are combined. */
+    static final int CHANGES_MAX = 20;
+
+    /**
+     * A source or a task.
+     *
+     * @param content the digest of the content that its contract declares; empty for a task
+     */
+    public record Reader(String pipeline, String node, String content) {
+
+        boolean sameNode(Reader other) {
+            return pipeline.equals(other.pipeline) && node.equals(other.node);
+        }
+    }
+
+    public DatasetRecord {
+        layers = layers.stream().sorted(Comparator.comparing(Layer::until)).toList();
+        readers = List.copyOf(readers);
+        changes = changes.stream().sorted(Comparator.comparing(DatasetChange::until)).toList();
+    }
+
+    /** Returns the record of a dataset about which nothing is known. */
+    public static DatasetRecord of(Dataset dataset) {
+        return new DatasetRecord(dataset, List.of(), List.of(), List.of());
+    }
+
+    public DatasetId id() {
+        return dataset.id();
+    }
+
+    public String uri() {
+        return dataset.uri();
+    }
+
+    /** Returns the layers that have rows in some periods. */
+    public List<Layer> layers(Periods periods) {
+        return layers.stream().filter(it -> it.periods().overlaps(periods)).toList();
+    }
+
+    /** Returns the latest change of one cause that concerns some periods. */
+    public Optional<DatasetChange> latest(Cause cause, Periods periods) {
+        return changes.reversed().stream()
+                .filter(it -> it.cause() == cause && it.periods().overlaps(periods))
+                .findFirst();
+    }
+
+    /** Returns a copy without the layers and changes that began at a time or later. */
+    public DatasetRecord before(Instant time) {
+        return new DatasetRecord(
+                dataset,
+                layers.stream().filter(it -> it.from().isBefore(time)).toList(),
+                readers,
+                changes.stream().filter(it -> it.from().isBefore(time)).toList());
+    }
+
+    DatasetRecord withLayers(List<Layer> others) {
+        return new DatasetRecord(dataset, others, readers, changes);
+    }
+
+    /** Returns a copy with a reader, which replaces an earlier version of it. */
+    DatasetRecord with(Reader reader) {
+        if (readers.contains(reader)) {
+            return this;
+        }
+        List<Reader> all = new ArrayList<>(readers);
+        all.removeIf(reader::sameNode);
+        all.add(reader);
+        return new DatasetRecord(dataset, layers, all, changes);
+    }
+
+    /** Returns a copy with a change. One that is reported before and after its effect is merged. */
+    public DatasetRecord with(DatasetChange change) {
+        List<DatasetChange> same = new ArrayList<>();
+        List<DatasetChange> others = new ArrayList<>();
+        DatasetChange added = change;
+        for (DatasetChange it : changes) {
+            if (it.cause() != change.cause()) {
+                others.add(it);
+            } else if (it.reference().equals(change.reference())
+                    && it.periods().equals(change.periods())) {
+                added = added.including(it);
+            } else {
+                same.add(it);
+            }
+        }
+        same.add(added);
+        same.sort(Comparator.comparing(DatasetChange::until));
+        if (change.cause().inHistory()) {
+            same = List.of(same.getLast());
+        } else if (same.size() > CHANGES_MAX) {
+            DatasetChange oldest = same.removeFirst();
+            same.set(0, same.getFirst().including(oldest));
+        }
+        others.addAll(same);
+        return new DatasetRecord(dataset, layers, readers, others);
+    }
+}

@@ -1,0 +1,201 @@
+package io.runink.dataset;
+
+import io.runink.api.barn.BarnImage;
+import io.runink.api.flow.DatasetLabel;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.scheme.Schemes;
+import io.runink.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The dataset records of all herds at one revision. The Barn stores them as text, which is parsed
+ * on demand. Callers must check what a user may see. Not thread-safe.
+ */
+public final class DatasetRecords {
+
+    static final String RECORD = "dataset/";
+    static final String CONTENT = "content/";
+    static final String SINCE = "since";
+    static final String IMPORTED = "imported";
+
+    /** Begins the name of a record that stands for many datasets. */
+    static final String SHARED = "*";
+
+    private final SortedMap<String, String> stored;
+    private final Map<String, DatasetRecord> parsed = new HashMap<>();
+    private final Map<String, Content> contents = new HashMap<>();
+
+    private final Map<Dataset, List<DatasetId>> overlaps = new HashMap<>();
+
+    /** The records that an editor has added or changed. */
+    final NavigableMap<String, DatasetRecord> edited = new TreeMap<>();
+
+    final Map<String, Content> addedContents = new HashMap<>();
+
+    DatasetRecords(SortedMap<String, String> stored) {
+        this.stored = stored;
+    }
+
+    /** Returns the records in an image of the platform's Barn. Those of users have none. */
+    public static DatasetRecords of(BarnImage image) {
+        return new DatasetRecords(image.governance().datasets());
+    }
+
+    /** Returns whether they also cover the runs of earlier releases. */
+    public boolean imported() {
+        return stored.containsKey(IMPORTED);
+    }
+
+    /** Returns since when runs record their datasets; empty if they do not yet. */
+    public Optional<Instant> since() {
+        return text(SINCE).map(Instant::parse);
+    }
+
+    Optional<String> text(String key) {
+        return Optional.ofNullable(stored.get(key));
+    }
+
+    static String key(DatasetId id) {
+        return RECORD + id.herd() + "/" + id.name();
+    }
+
+    public Optional<DatasetRecord> find(DatasetId id) {
+        return find(key(id));
+    }
+
+    private Optional<DatasetRecord> find(String key) {
+        return Optional.ofNullable(edited.get(key))
+                .or(() ->
+                        text(key)
+                                .map(it ->
+                                        parsed.computeIfAbsent(
+                                                key, _ -> parse(it, DatasetRecord.class))));
+    }
+
+    static <T> T parse(String text, Class<T> type) {
+        return Json.read(text.getBytes(StandardCharsets.UTF_8), type);
+    }
+
+    /** Returns the records of a herd, or of all herds if it is empty. */
+    public Stream<DatasetRecord> in(String herd) {
+        return keys(herd).flatMap(it -> find(it).stream());
+    }
+
+    private Stream<String> keys(String herd) {
+        String first = herd.isEmpty() ? RECORD : RECORD + herd + "/";
+        String end = first + Character.MAX_VALUE;
+        return Stream.concat(
+                stored.subMap(first, end).keySet().stream(),
+                List.copyOf(edited.subMap(first, end).keySet()).stream()
+                        .filter(it -> !stored.containsKey(it)));
+    }
+
+    /**
+     * Returns the records, in all herds, that may share rows with a dataset. They can add
+     * protection; only a record with the same name is certain to be that dataset.
+     */
+    public List<DatasetRecord> overlapping(Dataset dataset, Schemes schemes) {
+        return overlaps.computeIfAbsent(dataset, _ -> search(dataset, schemes)).stream()
+                .flatMap(it -> find(it).stream())
+                .toList();
+    }
+
+    private List<DatasetId> search(Dataset dataset, Schemes schemes) {
+        String name = dataset.id().name();
+        return keys("").filter(
+                        it -> similar(name, it.substring(it.indexOf('/', RECORD.length()) + 1)))
+                .flatMap(it -> find(it).stream())
+                .filter(it ->
+                        it.id().name().equals(name)
+                                || DatasetOverlap.possible(dataset.uri(), it.uri(), schemes))
+                .map(DatasetRecord::id)
+                .toList();
+    }
+
+    void put(DatasetRecord record) {
+        DatasetRecord before = edited.put(key(record.id()), record);
+        if (before == null || !before.uri().equals(record.uri())) {
+            overlaps.clear();
+        }
+    }
+
+    /** Excludes most pairs cheaply, because comparing URIs may list directories. */
+    private static boolean similar(String one, String other) {
+        int length = Math.min(literal(one), literal(other));
+        return one.regionMatches(true, 0, other, 0, length)
+                || (!one.startsWith("/") && table(one).equals(table(other)));
+    }
+
+    /** Returns the length of a name without its wildcards and its part. */
+    private static int literal(String name) {
+        int end = 0;
+        while (end < name.length() && "*?[{#".indexOf(name.charAt(end)) < 0) {
+            end++;
+        }
+        return end;
+    }
+
+    private static String table(String name) {
+        String whole = name.substring(0, literal(name));
+        return whole.substring(Math.max(whole.lastIndexOf('.'), whole.lastIndexOf('/')) + 1)
+                .replace("\"", "")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a content is stored. */
+    public boolean has(String digest) {
+        return addedContents.containsKey(digest) || stored.containsKey(CONTENT + digest);
+    }
+
+    /** Returns the content with a digest, or else {@link Content#UNKNOWN}. */
+    public Content content(String digest) {
+        Content added = addedContents.get(digest);
+        return added != null
+                ? added
+                : contents.computeIfAbsent(
+                        digest,
+                        _ ->
+                                text(CONTENT + digest)
+                                        .map(it -> parse(it, Content.class))
+                                        .orElse(Content.UNKNOWN));
+    }
+
+    /**
+     * Returns what the rows of some periods may contain, with the latest columns first. If Runink
+     * has written none, that is what the contracts of their readers declare.
+     */
+    public Content content(DatasetRecord record, Periods periods) {
+        List<Layer> layers = record.layers(periods);
+        Stream<String> digests =
+                layers.isEmpty()
+                        ? declared(record)
+                        : layers.reversed().stream().map(Layer::content);
+        return digests.distinct().map(this::content).reduce(Content::plus).orElse(Content.UNKNOWN);
+    }
+
+    private static Stream<String> declared(DatasetRecord record) {
+        return record.readers().reversed().stream()
+                .map(DatasetRecord.Reader::content)
+                .filter(it -> !it.isEmpty());
+    }
+
+    /** Returns the protection that the writers and readers of a dataset require of its columns. */
+    public List<DatasetLabel> labels(DatasetRecord record) {
+        return Stream.concat(record.layers().stream().map(Layer::content), declared(record))
+                .distinct()
+                .flatMap(it -> content(it).labels().stream())
+                .distinct()
+                .map(it -> it.at(record.dataset()))
+                .toList();
+    }
+}

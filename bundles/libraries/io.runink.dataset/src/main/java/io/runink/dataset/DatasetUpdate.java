@@ -1,0 +1,66 @@
+package io.runink.dataset;
+
+import io.runink.api.barn.BarnCommand;
+import io.runink.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A request to change dataset records. The Barn's leader applies it and replicates the resulting
+ * text, so the nodes of a cluster need not agree on these rules.
+ */
+public sealed interface DatasetUpdate {
+
+    /** Stores contents, before any record refers to them. */
+    record Contents(List<Content> contents) implements DatasetUpdate {}
+
+    /** Records what a run has read, and adds its layers before any of its rows is visible. */
+    record Begin(List<Read> reads, List<DatasetWrite> writes) implements DatasetUpdate {}
+
+    /** Records that the task of a run has finished these writes, or has stopped writing. */
+    record End(List<DatasetWrite> writes) implements DatasetUpdate {}
+
+    /**
+     * Records a change outside runs. Send it before the effect, so that a crash can only overstate
+     * the change, and again afterward, so that a run in between does not count as later.
+     */
+    record Change(
+            List<Dataset> datasets, Periods periods, DatasetChange.Cause cause, String reference)
+            implements DatasetUpdate {}
+
+    /** Adds layers, readers and changes from before the home had records. Idempotent. */
+    record Import(List<DatasetRecord> records) implements DatasetUpdate {}
+
+    /** Declares that all earlier runs have been imported. */
+    record Imported() implements DatasetUpdate {}
+
+    /** A dataset, and a source or task that reads it. */
+    record Read(Dataset dataset, DatasetRecord.Reader reader) {}
+
+    default String text() {
+        return Json.text(this);
+    }
+
+    static DatasetUpdate parse(String text) {
+        return Json.read(text.getBytes(StandardCharsets.UTF_8), DatasetUpdate.class);
+    }
+
+    /** Returns the command for an update outside runs, which only the platform may submit. */
+    default BarnCommand command() {
+        return new BarnCommand.RecordDatasets("", text());
+    }
+
+    /** Splits a list into updates of about 256 KiB, because an entry of the log is limited. */
+    static <T> List<DatasetUpdate> batches(List<T> items, Function<List<T>, DatasetUpdate> update) {
+        List<DatasetUpdate> all = new ArrayList<>();
+        for (int first = 0, end = 0; first < items.size(); first = end) {
+            for (int bytes = 0; end < items.size() && bytes < 256 * 1024; end++) {
+                bytes += Json.bytes(items.get(end)).length;
+            }
+            all.add(update.apply(List.copyOf(items.subList(first, end))));
+        }
+        return all;
+    }
+}

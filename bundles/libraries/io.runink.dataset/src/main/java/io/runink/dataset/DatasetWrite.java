@@ -1,0 +1,50 @@
+package io.runink.dataset;
+
+import io.runink.api.run.RunReport;
+import java.time.Instant;
+import java.util.List;
+
+/** What one run writes to a dataset. See {@link Layer} for the components. */
+public record DatasetWrite(
+        Dataset dataset,
+        String content,
+        Periods periods,
+        String scope,
+        String pipeline,
+        String node,
+        List<DatasetId> inputs,
+        Rewrite rewrite) {
+
+    /** The effect of a completed write on the earlier rows in its periods and its scope. */
+    public enum Rewrite {
+        /** They remain. */
+        NONE,
+        /** Those whose keys are still in the inputs are updated. */
+        KEYS,
+        /** Each is updated or deleted, but keeps the columns that are no longer written. */
+        ROWS,
+        /** They are removed. */
+        ALL
+    }
+
+    public DatasetWrite {
+        inputs = List.copyOf(inputs);
+    }
+
+    /** Returns whether a completed run has changed the dataset. */
+    public boolean changesRows(RunReport report) {
+        return report.outputs().stream()
+                .filter(it -> it.name().equals(node))
+                .allMatch(it -> {
+                    RunReport.Changes counts = it.changes();
+                    return rewrite == Rewrite.ALL
+                            || (counts == null
+                                    ? it.rows() > 0
+                                    : counts.inserted() + counts.updated() + counts.deleted() > 0);
+                });
+    }
+
+    Layer layer(Instant from, Instant until) {
+        return new Layer(content, periods, scope, pipeline, node, inputs, from, until, false);
+    }
+}

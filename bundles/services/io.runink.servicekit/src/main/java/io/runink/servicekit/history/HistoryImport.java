@@ -1,0 +1,264 @@
+package io.runink.servicekit.history;
+
+import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.error.RuninkException;
+import io.runink.api.plugin.IncrementalFlow;
+import io.runink.api.run.Bindings;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.api.table.Tables;
+import io.runink.api.task.TaskPart;
+import io.runink.dataset.Content;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetId;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.DatasetWrite.Rewrite;
+import io.runink.dataset.Periods;
+import io.runink.dataset.PipelineUse;
+import io.runink.dataset.RecordEditor;
+import io.runink.dataset.RunUse;
+import io.runink.dataset.TaskUse;
+import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunGroup;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.context.StoredRuns;
+import io.runink.support.home.FileKind;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives dataset records from the retained runs, DAGs and parts, with the rules that apply to live
+ * runs. Of the runs of one definition, it needs only a few. Secrets remain unknown.
+ */
+final class HistoryImport {
+
+    /** What a run is known to have done. */
+    private enum Outcome {
+        /** It may have written rows. */
+        PARTIAL,
+        COMPLETED,
+        /** It has completed, and has read all rows of its incremental sources. */
+        REREAD
+    }
+
+    /**
+     * A run that matters for the records.
+     *
+     * @param report the same run, or a later one of the same definition
+     */
+    private record Event(
+            RunGroup group, EndedRun report, Instant from, Instant until, Outcome outcome) {}
+
+    private final ServiceContext context;
+    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private final Map<String, Optional<Dag>> dags = new HashMap<>();
+    private final Map<List<Object>, PipelineUse> pipelines = new HashMap<>();
+
+    HistoryImport(ServiceContext context) {
+        this.context = context;
+    }
+
+    DatasetRecords records() {
+        context.files().require(FileKind.DAGS);
+        context.files().require(FileKind.LINEAGE);
+        List<Event> events = new ArrayList<>();
+        // An unfinished run comes first, so that it cannot be missed by ending in between.
+        context.platformBarn().image().runs().values().forEach(it -> addUnfinished(it, events));
+        StoredRuns runs = new StoredRuns(context);
+        runs.summarize(RunGroup.ALL).values().forEach(it -> add(it, events));
+        runs.summarize(FirstReleaseRuns.ALL)
+                .values()
+                .forEach(it -> add(it.group(dag(it.dag())), events));
+        events.sort(Comparator.comparing(Event::until));
+        events.forEach(this::apply);
+        return editor.records();
+    }
+
+    private static void addUnfinished(RunRecord run, List<Event> events) {
+        if (run.status().ended() || run.status() == RunStatus.PENDING) {
+            return;
+        }
+        Instant from = Optional.ofNullable(run.span()).map(it -> it.from()).orElse(run.started());
+        EndedRun report = new EndedRun(run.run(), from, from, "", Map.of(), Map.of(), 0);
+        RunDefinition.of(run)
+                .map(RunGroup::empty)
+                .ifPresent(it -> events.add(new Event(it, report, from, from, Outcome.PARTIAL)));
+    }
+
+    private static void add(RunGroup group, List<Event> events) {
+        EndedRun last = group.completed();
+        if (last != null) {
+            if (group.first().isBefore(last.from())) {
+                events.add(new Event(group, last, group.first(), group.first(), Outcome.PARTIAL));
+            }
+            group.rereads()
+                    .before(Instant.MAX)
+                    .ifPresent(it ->
+                            events.add(
+                                    new Event(group, last, it.from(), it.until(), Outcome.REREAD)));
+            events.add(new Event(group, last, last.from(), last.until(), Outcome.COMPLETED));
+        }
+        EndedRun failed = group.failed();
+        if (failed != null && group.partial().isAfter(RunGroup.NEVER)) {
+            Instant until = group.partial();
+            Instant from = failed.from().isBefore(until) ? failed.from() : until;
+            events.add(new Event(group, failed, from, until, Outcome.PARTIAL));
+        }
+    }
+
+    private Optional<Dag> dag(String digest) {
+        return digest.isEmpty()
+                ? Optional.empty()
+                : dags.computeIfAbsent(digest, _ -> DagStore.ifStored(context, digest));
+    }
+
+    private void apply(Event event) {
+        RunDefinition run = event.group().definition();
+        Dag compiled = dag(run.dag()).orElse(null);
+        if (compiled == null) {
+            addUnknown(event);
+            return;
+        }
+        RunUse use = new RunUse(pipeline(run, compiled), run.bindings(), editor.records(), _ -> "");
+        List<DatasetWrite> writes = new ArrayList<>();
+        TaskNode.of(use.dag())
+                .filter(it -> !it.builtIn() && !run.bindings().replaced().containsKey(it.node()))
+                .ifPresent(it -> writes.addAll(ofTask(use, it, event)));
+        RunUse.Extent extent = extent(use.dag(), event);
+        for (Node.Sink sink : use.dag().nodes(Node.Sink.class).toList()) {
+            use.write(sink, extent).filter(it -> wrote(it, event)).ifPresent(writes::add);
+        }
+        if (event.report().rejected() > 0) {
+            use.dag().nodes(Node.Dlq.class).forEach(it -> use.write(it).ifPresent(writes::add));
+        }
+        use.reads().forEach(editor::read);
+        use.takeContents().forEach(editor::add);
+        writes.forEach(it -> apply(it, event));
+    }
+
+    private PipelineUse pipeline(RunDefinition run, Dag compiled) {
+        Bindings bindings = run.bindings();
+        List<Object> key =
+                List.of(
+                        run.herd(),
+                        run.dag(),
+                        run.workspace(),
+                        bindings.partitioned(""),
+                        bindings.partition().isEmpty());
+        Path workspace = Path.of(run.workspace());
+        return pipelines.computeIfAbsent(
+                key,
+                _ -> new PipelineUse(run.herd(), compiled, bindings, workspace, context.plugins()));
+    }
+
+    private List<DatasetWrite> ofTask(RunUse use, TaskNode node, Event event) {
+        TaskUse task = new TaskUse(use, node, parts(event.report().run()));
+        task.reads().forEach(editor::read);
+        return task.writes(_ -> true, event.outcome() != Outcome.PARTIAL);
+    }
+
+    /** A damaged file must not prevent the import of all other runs. */
+    private List<TaskPart> parts(String run) {
+        try {
+            return ReportedParts.of(context.kernel(), run);
+        } catch (RuninkException e) {
+            context.caller().listener().warn(e.problems());
+            return List.of();
+        }
+    }
+
+    /** The history does not say which node rejected a row, or whether a sink deleted rows. */
+    private RunUse.Extent extent(Dag dag, Event event) {
+        RunDefinition run = event.group().definition();
+        boolean reread = event.outcome() == Outcome.REREAD;
+        Set<String> incremental =
+                IncrementalFlow.of(dag.nodes(), dag.edges(), context.plugins()).keySet();
+        boolean whole = run.partition().isEmpty() && run.bindings().parameters().isEmpty();
+        Set<String> deleting =
+                dag.nodes(Node.Sink.class)
+                        .map(Node::name)
+                        .filter(it ->
+                                incremental.contains(it)
+                                        ? reread && Tables.capturesChanges(dag)
+                                        : whole)
+                        .collect(Collectors.toSet());
+        return new RunUse.Extent(
+                run.replay(), _ -> reread, deleting, _ -> event.report().rejected() > 0);
+    }
+
+    private static boolean wrote(DatasetWrite write, Event event) {
+        return write.rewrite() != Rewrite.NONE
+                || event.group().changed().containsKey(write.node())
+                || !event.report().equals(event.group().completed());
+    }
+
+    private void apply(DatasetWrite write, Event event) {
+        if (event.outcome() == Outcome.PARTIAL) {
+            editor.begin(write, event.from());
+        } else {
+            editor.complete(write, event.from(), event.until(), Instant.MAX);
+        }
+        boolean last = event.until().equals(event.report().until());
+        if (last && (write.rewrite() == Rewrite.ALL || changed(write, event))) {
+            DatasetChange.Cause cause =
+                    event.group().definition().replay()
+                            ? DatasetChange.Cause.REPLAY
+                            : DatasetChange.Cause.RUN;
+            String run = event.report().run();
+            editor.change(
+                    write,
+                    new DatasetChange(cause, write.periods(), event.from(), event.until(), run));
+        }
+    }
+
+    /** Only the changes of sinks are counted. */
+    private static boolean changed(DatasetWrite write, Event event) {
+        return !event.report().outputs().containsKey(write.node())
+                || event.until().equals(event.group().changed().get(write.node()));
+    }
+
+    private void addUnknown(Event event) {
+        RunDefinition run = event.group().definition();
+        event.report()
+                .outputs()
+                .forEach((sink, uri) ->
+                        dataset(run.herd(), uri)
+                                .map(it ->
+                                        new DatasetWrite(
+                                                it,
+                                                editor.add(Content.UNKNOWN),
+                                                Periods.ALL,
+                                                "",
+                                                run.scenario(),
+                                                sink,
+                                                List.of(DatasetId.any(run.herd())),
+                                                Rewrite.NONE))
+                                .forEach(it -> apply(it, event)));
+    }
+
+    /** A report names a local file without its format. */
+    private Stream<Dataset> dataset(String herd, String reported) {
+        String uri =
+                reported.startsWith("file:")
+                        ? "file://" + URI.create(reported).getPath()
+                        : reported;
+        return Dataset.of(herd, uri, context.plugins().schemes()).stream();
+    }
+}

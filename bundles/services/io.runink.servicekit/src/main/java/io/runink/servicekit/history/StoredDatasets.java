@@ -1,0 +1,75 @@
+package io.runink.servicekit.history;
+
+import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
+import io.runink.dataset.Content;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.DatasetUpdate;
+import io.runink.dataset.Layer;
+import io.runink.servicekit.context.ServiceContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Provides the dataset records of all herds. They are not filtered by the user's permissions, so
+ * check those before exposing a record.
+ */
+public final class StoredDatasets {
+
+    /** A second import would be harmless, but would take as long as the first. */
+    private static final Object IMPORT = new Object();
+
+    private StoredDatasets() {}
+
+    /**
+     * Returns the records. The first call after an upgrade imports the earlier runs. While a
+     * cluster has older nodes, each call derives the records from the history instead.
+     */
+    public static DatasetRecords read(ServiceContext context) {
+        return read(context, context.platformBarn().image());
+    }
+
+    /** Likewise, but returns the records of an image if they are complete. */
+    public static DatasetRecords read(ServiceContext context, BarnImage image) {
+        DatasetRecords records = DatasetRecords.of(image);
+        if (records.imported() || image.runs().isEmpty()) {
+            return records;
+        }
+        Barn barn = context.platformBarn();
+        if (!barn.recordsDatasets()) {
+            return new HistoryImport(context).records();
+        }
+        synchronized (IMPORT) {
+            if (!DatasetRecords.of(barn.image()).imported()) {
+                importHistory(context, barn);
+            }
+        }
+        return DatasetRecords.of(barn.image());
+    }
+
+    /** Runs continue meanwhile. After an interruption, the next import repeats all steps. */
+    private static void importHistory(ServiceContext context, Barn barn) {
+        // Any update makes later runs record their own datasets.
+        barn.submit(new DatasetUpdate.Import(List.of()).command());
+        Instant since = DatasetRecords.of(barn.image()).since().orElseThrow();
+        DatasetRecords derived = new HistoryImport(context).records();
+        List<DatasetRecord> records = derived.in("").map(it -> it.before(since)).toList();
+        List<Content> contents =
+                records.stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.layers().stream().map(Layer::content),
+                                        it.readers().stream().map(DatasetRecord.Reader::content)))
+                        .distinct()
+                        .filter(derived::has)
+                        .map(derived::content)
+                        .toList();
+        DatasetUpdate.batches(contents, DatasetUpdate.Contents::new)
+                .forEach(it -> barn.submit(it.command()));
+        DatasetUpdate.batches(records, DatasetUpdate.Import::new)
+                .forEach(it -> barn.submit(it.command()));
+        barn.submit(new DatasetUpdate.Imported().command());
+    }
+}
