@@ -46,7 +46,7 @@ final class Arrivals {
                 || (writer.shared() != null && !input.partitioned())) {
             return through(writer.representative());
         }
-        if (!writer.footprint.overlaps(reader.footprint())) {
+        if (!graph.partitions.overlap(reader, writer.job)) {
             return RunGroup.NEVER;
         }
         return lacking.test(writer) ? StateRules.OPEN : edge.changed();

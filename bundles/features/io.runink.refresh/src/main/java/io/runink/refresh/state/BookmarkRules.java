@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides which changes of one input a reader's bookmark may have passed. Has no side effects. */
-record BookmarkRules(Branch branch, JobGraph.Edge edge, Footprint.Input input) {
+record BookmarkRules(
+        Branch branch, JobGraph.Edge edge, Footprint.Input input, PartitionMatcher partitions) {
 
     Job reader() {
         return branch.job;
@@ -91,7 +92,7 @@ record BookmarkRules(Branch branch, JobGraph.Edge edge, Footprint.Input input) {
         return !input.ownBookmark()
                 || input.partitioned()
                 || writer.definition().partition().isEmpty()
-                || reader().footprint().overlaps(writer.footprint());
+                || partitions.overlap(reader(), writer);
     }
 
     /** An upsert keeps the generated value of a row that it corrects; an insert gets a new one. */

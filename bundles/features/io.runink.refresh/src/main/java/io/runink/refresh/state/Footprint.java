@@ -1,35 +1,26 @@
 package io.runink.refresh.state;
 
+import io.runink.api.dag.Dag;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.api.deploy.TimeWindow;
 import java.util.Optional;
 import io.runink.api.contract.Field;
-import io.runink.api.dag.Dag;
-import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.PartitionKey;
-import io.runink.api.dag.Placeholders;
-import io.runink.api.dag.TaskNode;
-import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.ConnectorDescriptor;
-import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.ConnectorTrait;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.context.DatasetUris;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.dataset.WriteEffect;
 import io.runink.dataset.WriteEffect;
 import io.runink.spi.connector.ColumnNames;
 import java.net.URI;
-import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +53,7 @@ public record Footprint(
      * @param partitioned whether the URI is specific to the partition
      * @param incremental whether a bookmark selects the rows
      * @param ownBookmark whether each partition has a separate bookmark
+     * @param selection null unless a placeholder selects its rows
      */
     public record Input(
             Node.Source source,
@@ -70,7 +62,20 @@ public record Footprint(
             boolean partitioned,
             boolean incremental,
             boolean ownBookmark,
-            Reference reference) {
+            Reference reference,
+            @Nullable Selection selection) {
+
+        /** Describes an input without placeholders. */
+        Input(
+                Node.Source source,
+                String uri,
+                DatasetTraits traits,
+                boolean partitioned,
+                boolean incremental,
+                boolean ownBookmark,
+                Reference reference) {
+            this(source, uri, traits, partitioned, incremental, ownBookmark, reference, null);
+        }
 
         /** Returns it as the input of an output that does not combine it with new rows. */
         Input alone() {
@@ -83,7 +88,8 @@ public record Footprint(
                             partitioned,
                             incremental,
                             ownBookmark,
-                            Reference.NONE);
+                            Reference.NONE,
+                            selection);
         }
 
         /** Returns whether a bookmark may have passed the rows that a repair of it affects. */
@@ -144,6 +150,14 @@ public record Footprint(
         }
     }
 
+    /**
+     * The hours that a partition reads.
+     *
+     * @param named see {@link io.runink.support.partition.Window#named}
+     * @param cumulative whether its conditions have only upper bounds, so it reads earlier rows too
+     */
+    record Selection(TimeWindow hours, boolean named, boolean cumulative) {}
+
     /** Whether an input is combined with the new rows of another, and what a reread then does. */
     public enum Reference {
         NONE,
@@ -157,6 +171,7 @@ public record Footprint(
      * A dataset that a sink or a task writes.
      *
      * @param columns those that it writes; none if they are unknown
+     * @param hours those that a placeholder denotes; null for none
      */
     public record Output(
             String node,
@@ -164,7 +179,8 @@ public record Footprint(
             boolean partitioned,
             WriteEffect effect,
             List<Field> columns,
-            Route route) {
+            Route route,
+            @Nullable TimeWindow hours) {
 
         /** Describes an output that may depend on all inputs. */
         Output(
@@ -173,7 +189,7 @@ public record Footprint(
                 boolean partitioned,
                 WriteEffect effect,
                 List<Field> columns) {
-            this(node, uri, partitioned, effect, columns, Route.UNKNOWN);
+            this(node, uri, partitioned, effect, columns, Route.UNKNOWN, null);
         }
     }
 
@@ -207,113 +223,9 @@ public record Footprint(
             RunDefinition definition,
             Dag compiled,
             Map<String, Route> routes) {
-        DatasetUris uris = new DatasetUris(context.at(Path.of(definition.workspace())));
-        Dag dag = definition.bindings().effective(compiled);
-        List<String> keys = new ArrayList<>();
-        PartitionKey.parse(definition.partition())
-                .ifPresent(partition -> {
-                    keys.add(partition.text());
-                    Placeholders.of(compiled).forEach(it -> keys.add(partition.fill(it)));
-                });
-        SortedSet<String> hours = hours(keys);
-        Plugins plugins = context.plugins();
-        Set<Node.Source> keyed = SourceRoles.references(dag, plugins, WriteEffect.UPSERT);
-        Set<Node.Source> appended = SourceRoles.references(dag, plugins, WriteEffect.APPEND);
-        List<Input> inputs = new ArrayList<>();
-
-        TaskNode task =
-                TaskNode.of(dag)
-                        .filter(it -> !definition.bindings().replaced().containsKey(it.node()))
-                        .orElse(null);
-        for (Node.Source source : dag.nodes(Node.Source.class).toList()) {
-            for (String uri : task == null ? List.of(source.uri()) : task.values(TaskNode.READS)) {
-                boolean partitioned = keys.stream().anyMatch(uri::contains);
-                inputs.add(
-                        new Input(
-                                source,
-                                uris.absolute(uri, task == null ? source.options() : Map.of()),
-                                plugins.schemes().of(uri),
-                                partitioned,
-                                SourceRoles.incremental(source, plugins),
-                                partitioned
-                                        || keys.stream()
-                                                .anyMatch(key ->
-                                                        SourceRoles.fills(compiled, source, key)),
-                                reference(
-                                        keyed.contains(source),
-                                        appended.contains(source),
-                                        partitioned)));
-            }
-        }
-        return new Footprint(
-                List.copyOf(inputs),
-                outputs(dag, task, uris, keys, plugins, routes),
-                // Binding parameters removes the step.
-                compiled.policy().step(),
-                task != null && !task.builtIn() && !task.idempotent(),
-                task != null && task.builtIn() && task.option("approval").isPresent(),
-                keys.stream().anyMatch(key -> SourceRoles.fillsStep(compiled, dag, key)),
-                hours.isEmpty() ? "" : hours.getFirst(),
-                hours.isEmpty() ? "" : hours.getLast(),
-                reporter(task));
-    }
-
-    private static Node.@Nullable Source reporter(@Nullable TaskNode task) {
-        return (task == null || task.builtIn()) ? null : task.source();
-    }
-
-    private static SortedSet<String> hours(List<String> keys) {
-        SortedSet<String> hours = new TreeSet<>();
-        keys.stream()
-                .flatMap(it -> PartitionKey.parse(it).stream())
-                .forEach(it -> {
-                    hours.add(it.first(ChronoUnit.HOURS).text());
-                    hours.add(it.last(ChronoUnit.HOURS).text());
-                });
-        return hours;
-    }
-
-    private static Reference reference(boolean keyed, boolean appended, boolean partitioned) {
-        if (keyed && !partitioned) {
-            return Reference.CORRECTABLE;
-        }
-        return keyed || appended ? Reference.UNCORRECTABLE : Reference.NONE;
-    }
-
-    private static List<Output> outputs(
-            Dag dag,
-            @Nullable TaskNode task,
-            DatasetUris uris,
-            List<String> keys,
-            Plugins plugins,
-            Map<String, Route> routes) {
-        List<Output> outputs = new ArrayList<>();
-        if (task != null) {
-            task.values(TaskNode.WRITES)
-                    .forEach(it ->
-                            outputs.add(
-                                    new Output(
-                                            task.node(),
-                                            uris.absolute(it, Map.of()),
-                                            false,
-                                            WriteEffect.UNKNOWN,
-                                            List.of())));
-        }
-        dag.nodes(Node.Sink.class)
-                .filter(sink -> DatasetUri.parse(sink.uri()).filter(DatasetUri::discards).isEmpty())
-                .forEach(it ->
-                        outputs.add(
-                                new Output(
-                                        it.name(),
-                                        DatasetOverlap.extent(
-                                                it,
-                                                uris.absolute(it.uri(), it.options()),
-                                                plugins.schemes()),
-                                        keys.stream().anyMatch(it.uri()::contains),
-                                        WriteEffect.of(it, plugins),
-                                        dag.contract(it.contract()).fields(),
-                                        routes.getOrDefault(it.name(), Route.UNKNOWN))));
-        return List.copyOf(outputs);
+        return new FootprintResolver(
+                        context, definition, new PipelineShape(definition, compiled, routes))
+                .footprint();
     }
 
     /** Returns a copy with other datasets. */
@@ -432,10 +344,5 @@ public record Footprint(
 
     List<String> read() {
         return inputs.stream().map(Input::uri).toList();
-    }
-
-    /** Returns whether both concern some of the same hours. */
-    boolean overlaps(Footprint other) {
-        return firstHour.compareTo(other.lastHour) <= 0 && other.firstHour.compareTo(lastHour) <= 0;
     }
 }

@@ -36,7 +36,10 @@ final class Gaps {
     /** The periods at whose end a repair or a repetition wrote rows that readers had seen. */
     private final Map<Branch, Set<Period>> rewritten = new HashMap<>();
 
+    private final PartitionMatcher partitions;
+
     Gaps(JobGraph graph) {
+        partitions = graph.partitions;
         graph.orderedBranches().forEach(it -> add(it, graph.edges(it)));
     }
 
@@ -80,7 +83,7 @@ final class Gaps {
         for (JobGraph.Edge edge : edges) {
             Footprint.Input input = edge.input();
             if (input != null) {
-                BookmarkRules rules = new BookmarkRules(branch, edge, input);
+                BookmarkRules rules = new BookmarkRules(branch, edge, input, partitions);
                 of(edge).forEach(it -> followRepair(rules, it));
                 if (input.byWatermark() || passesOn(branch, input)) {
                     late(edge, input).forEach(it -> followLate(rules, it));

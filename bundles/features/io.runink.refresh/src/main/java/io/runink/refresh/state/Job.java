@@ -64,6 +64,9 @@ public final class Job {
     private Footprint footprint;
     private final @Nullable Deployed deployed;
 
+    /** The time zone of its partition; empty if it was run manually. */
+    final String zone;
+
     /** Newest first. */
     final List<Version> versions = new ArrayList<>();
 
@@ -127,6 +130,7 @@ public final class Job {
         this.declared = footprint;
         this.footprint = footprint;
         this.deployed = deployed;
+        this.zone = deployed == null ? "" : deployed.deployment().trigger().zone();
     }
 
     /** Returns the definition of its next run. */

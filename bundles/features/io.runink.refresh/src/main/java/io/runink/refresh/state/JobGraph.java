@@ -56,6 +56,7 @@ public final class JobGraph {
 
     private final Schemes schemes;
     private final Writes writes;
+    final PartitionMatcher partitions = new PartitionMatcher();
     private final List<Job> awaiting;
     private final Set<List<String>> partlyReplaced = new HashSet<>();
     private final Map<Job, List<Edge>> edges = new HashMap<>();
@@ -78,10 +79,7 @@ public final class JobGraph {
                         .filter(it -> !it.retired && it.footprint().step() != null)
                         .collect(Collectors.groupingBy(Job::workflowKey));
         jobs.stream().filter(it -> !it.retired).forEach(this::connect);
-        awaiting =
-                jobs.stream()
-                        .filter(it -> !it.retired && !it.past && !awaited(it).isEmpty())
-                        .toList();
+        awaiting = jobs.stream().filter(it -> !it.retired && !awaited(it).isEmpty()).toList();
         order = sort(jobs, it -> edges(it).stream().map(edge -> edge.writer().job).iterator());
         List<Branch> branches =
                 order.keySet().stream().flatMap(it -> it.branches.stream()).toList();
@@ -241,17 +239,7 @@ public final class JobGraph {
                             reader.past && !input.partitioned(),
                             replaced));
         }
-        // Partitions that share a table or a directory are matched by their times.
-        boolean own =
-                writer.definition().scenario().equals(reader.definition().scenario())
-                        && writer.definition().herd().equals(reader.definition().herd());
-        boolean begun = written.compareTo(reader.footprint().lastHour()) <= 0;
-        boolean matches =
-                input.partitioned()
-                        || (reader.footprint().overlaps(writer.footprint())
-                                ? !own || written.compareTo(read) < 0
-                                : !own && begun && !reader.past);
-        return matches
+        return input.partitioned() || partitions.reads(reader, input, writer, write.output())
                 ? Optional.of(new Edge(branch(write), input, write.changed(), false, replaced))
                 : Optional.empty();
     }
@@ -347,9 +335,11 @@ public final class JobGraph {
         List<Job> reached = new ArrayList<>(List.of(job));
         Set<Job> seen = new HashSet<>(reached);
         for (int i = 0; i < reached.size(); i++) {
-            List<String> written = reached.get(i).footprint().written();
+            Job writer = reached.get(i);
+            List<String> written = writer.footprint().written();
             for (Job other : awaiting) {
                 if (!seen.contains(other)
+                        && (!other.past || follows(other, writer::equals))
                         && awaited(other).stream()
                                 .anyMatch(uri ->
                                         written.stream()

@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import io.runink.api.deploy.TimeWindow;
+import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 import io.runink.api.dag.Node;
@@ -121,18 +123,19 @@ final class JobParts {
         for (Footprint.Output output : declared.outputs()) {
             outputs.add(
                     output.node().equals(task.name())
-                            ? output(task, output.uri(), routes)
+                            ? output(task, output.uri(), routes, output.hours())
                             : output);
         }
         for (String uri : except(written, declared.written(), schemes)) {
-            outputs.add(output(task, uri, routes));
+            outputs.add(output(task, uri, routes, null));
         }
         return declared.with(inputs, outputs);
     }
 
-    private static Footprint.Output output(Node.Source task, String uri, PartRoutes routes) {
+    private static Footprint.Output output(
+            Node.Source task, String uri, PartRoutes routes, @Nullable TimeWindow hours) {
         return new Footprint.Output(
-                task.name(), uri, false, WriteEffect.UNKNOWN, List.of(), routes.of(uri));
+                task.name(), uri, false, WriteEffect.UNKNOWN, List.of(), routes.of(uri), hours);
     }
 
     private static List<String> except(

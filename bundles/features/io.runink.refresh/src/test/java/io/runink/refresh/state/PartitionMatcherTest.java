@@ -1,0 +1,88 @@
+package io.runink.refresh.state;
+
+import io.runink.api.run.Bindings;
+import java.time.Duration;
+import io.runink.barn.state.testing.Samples;
+import io.runink.api.scheme.Schemes;
+import io.runink.support.partition.Window;
+import io.runink.api.deploy.Deployed;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import java.util.List;
+import io.runink.api.deploy.Trigger;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Moments;
+import java.time.ZoneId;
+import io.runink.service.run.RunDefinition;
+import java.util.TreeMap;
+import java.util.Map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class PartitionMatcherTest {
+    private static final String TABLE = "postgres://localhost/shop/orders";
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-12-05, UTC, {day}, false, 2026-12-05T23, UTC, true",
+        "2026-12-05, UTC, {day}, false, 2026-12-04T23, UTC, false",
+        "2026-12-05, UTC, {day}, true, 2026-12-04T23, UTC, true",
+        "2026-12-05, UTC, '', false, 2026-12-04T23, UTC, true",
+        "2026-12-05, UTC, '', false, 2026-12-06T00, UTC, false",
+        "2026-12-05, UTC, {day-1}, false, 2026-12-04, UTC, true",
+        "2026-12-05, UTC, {day-1}, false, 2026-12-05, UTC, false",
+        "2026-12-05, Europe/Berlin, {day}, false, 2026-12-04T23, UTC, true",
+        "2026-12-05, Europe/Berlin, {day}, false, 2026-12-05T23, UTC, false",
+        "2026-12-05, UTC, {day}, false, 2026-12-06, Asia/Tokyo, true"
+    })
+    void theLatestPartitionReadsTheWritesInItsWindow(
+            String partition,
+            String zone,
+            String placeholder,
+            boolean cumulative,
+            String written,
+            String writerZone,
+            boolean reads) {
+        TimeWindow hours =
+                new Window(List.of(placeholder), false)
+                        .of(new PartitionKey(partition), ZoneId.of(zone));
+        Footprint.Input input =
+                new Footprint.Input(
+                        new Node.Source("in", TABLE, "Row", true),
+                        TABLE,
+                        Schemes.RELEASED.of(TABLE),
+                        false,
+                        false,
+                        false,
+                        Footprint.Reference.NONE,
+                        placeholder.isEmpty()
+                                ? null
+                                : new Footprint.Selection(hours, false, cumulative));
+        Job writer = job("writer", written, writerZone);
+
+        assertThat(
+                        new PartitionMatcher()
+                                .reads(
+                                        job("reader", partition, zone),
+                                        input,
+                                        writer,
+                                        writer.footprint().outputs().getFirst()))
+                .isEqualTo(reads);
+    }
+
+    private static Job job(String name, String partition, String zone) {
+        Trigger trigger = new Trigger("", zone, Duration.ZERO, List.of(TABLE), List.of(), "");
+        Bindings bindings =
+                new Bindings(partition, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        return new Job(
+                new RunDefinition("farm", name, name, name, "/", bindings, false),
+                Footprint.reported(Map.of("out", TABLE)),
+                new Deployed(
+                        Samples.deployment("farm", name, trigger),
+                        false,
+                        Samples.START,
+                        Moments.after(Samples.START)));
+    }
+}
