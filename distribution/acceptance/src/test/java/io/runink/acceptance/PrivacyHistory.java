@@ -3,6 +3,7 @@ package io.runink.acceptance;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.runink.acceptance.ExternalSinks.Target;
 import io.runink.acceptance.GeneratedScenario.Reader;
+import io.runink.acceptance.Violations.Kind;
 import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Runs random pipelines over six persons, erases one, and compares the stored bytes with a model.
  * The model knows only whose marker is whose, which sinks reveal phone numbers, and the legal hold.
  */
-final class PrivacyHistory {
+final class PrivacyHistory implements GeneratedHistory {
 
     /** Without policies, this is a warning. With policies, the engineer could not proceed. */
     private static final String NEEDS_APPROVAL = "RNK-CLI-037";
@@ -35,9 +35,9 @@ final class PrivacyHistory {
     /** The erased person is number 0, and has a second row that some contracts reject. */
     private static final List<Integer> PERSONS = List.of(1, 0, 2, 3, 4, 0, 5);
 
-    final Set<String> violations = new LinkedHashSet<>();
-    final List<GeneratedScenario> running = new ArrayList<>();
-    boolean certified;
+    private final Violations violations;
+    private final List<GeneratedScenario> running = new ArrayList<>();
+    private boolean certified;
 
     private final String id;
     private final Random random;
@@ -60,7 +60,9 @@ final class PrivacyHistory {
     /** The output that only a reader has put under legal hold; empty for none. */
     private String heldByReader = "";
 
-    PrivacyHistory(int seed, Runi runi, ExternalSinks sinks) throws IOException {
+    PrivacyHistory(int seed, Runi runi, ExternalSinks sinks, Violations violations)
+            throws IOException {
+        this.violations = violations;
         this.postgres = sinks.target("postgres");
         this.other = sinks.target(ExternalSinks.OTHERS.get(seed % ExternalSinks.OTHERS.size()));
         this.id = "h" + seed;
@@ -80,7 +82,27 @@ final class PrivacyHistory {
                         : null;
     }
 
-    void play() throws Exception {
+    @Override
+    public boolean certified() {
+        return certified;
+    }
+
+    @Override
+    public String describe() {
+        return running.stream()
+                .flatMap(it -> it.files.values().stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public void close() throws SQLException {
+        if (captured != null) {
+            captured.dropSlots();
+        }
+    }
+
+    @Override
+    public void play() throws Exception {
         (strict ? herd.strict() : herd)
                 .inThreads()
                 .grant(
@@ -133,9 +155,6 @@ final class PrivacyHistory {
             }
             erase();
         }
-        if (captured != null) {
-            captured.dropSlots();
-        }
     }
 
     /** Afterward, no latest run may declare that the first input has personal data. */
@@ -169,7 +188,7 @@ final class PrivacyHistory {
         Map<String, Set<String>> before = search();
         if (random.nextInt(4) > 0) {
             JsonNode plan = command("compliance", "erase", marker("key", 0), "--request").json();
-            requireListed(plan, before, false);
+            requireListed(plan, before);
             Runi.Result approval =
                     runi.run("compliance", "approve", plan.path("request").asText(), "--json");
             responses.append(approval.out());
@@ -197,7 +216,7 @@ final class PrivacyHistory {
         running.forEach(it -> run(it.name));
         JsonNode certificate = command("compliance", "erase", marker("key", 0), "--certify").json();
         certified = certificate.path("erased").asBoolean();
-        requireListed(certificate, search(), certified);
+        requireListed(certificate, search());
     }
 
     private void submit(Reader reader) throws Exception {
@@ -348,30 +367,11 @@ final class PrivacyHistory {
         return found.byPlace();
     }
 
-    /** An output with the person's values must be reported as erasable, held or not searched. */
-    private void requireListed(JsonNode plan, Map<String, Set<String>> found, boolean gone) {
-        require(plan.has("places"), "the search failed: " + plan);
-        List<String> listed = new ArrayList<>();
-        plan.path("unsearched").fieldNames().forEachRemaining(listed::add);
-        for (JsonNode place : plan.path("places")) {
-            if (!place.path("state").asText().equals("pseudonymised")) {
-                listed.add(place.path("dataset").asText());
-            }
-        }
+    private void requireListed(JsonNode plan, Map<String, Set<String>> found) {
+        ErasureClaims claims = new ErasureClaims(plan, violations);
         found.forEach((place, markers) -> {
             if (hasPerson(markers)) {
-                String output = output(place);
-                require(
-                        !gone || held || isHeld(output),
-                        "the erasure was certified, but the person is in " + place);
-                require(
-                        output.isEmpty()
-                                || listed.stream()
-                                        .anyMatch(it -> it.matches(".*\\b" + output + "\\b.*")),
-                        (plan.toString().contains(output)
-                                        ? "reported as pseudonymized: "
-                                        : "not reported: ")
-                                + place);
+                claims.requireAdmitted(place, output(place), held || isHeld(output(place)));
             }
         });
     }
@@ -461,8 +461,6 @@ final class PrivacyHistory {
     }
 
     private void require(boolean condition, String violation) {
-        if (!condition) {
-            violations.add(violation.replace(runi.folder().getParent() + "/", ""));
-        }
+        violations.require(condition, Kind.PRIVACY, violation);
     }
 }

@@ -3,21 +3,28 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Searches combinations of steps, sinks and commands for leaks and false certificates. */
-final class GeneratedPrivacyIT {
+/**
+ * Searches random projects and events for false states, wrong triggers, leaks and false
+ * certificates. {@code -Ddatasets.first=7 -Ddatasets.histories=1} repeats one history.
+ */
+final class GeneratedDatasetsIT {
 
     /** CI cannot start these servers. Their sinks share the connector of MariaDB and MySQL. */
     private static final Set<String> WITHOUT_SERVER = Set.of("oracle", "sqlserver");
@@ -25,54 +32,82 @@ final class GeneratedPrivacyIT {
     /** Each history searches the whole home, so a long search starts a new one regularly. */
     private static final int HISTORIES_PER_HOME = 25;
 
-    private static final int FIRST = Integer.getInteger("privacy.first", 1);
+    private static final int FIRST = Integer.getInteger("datasets.first", 1);
     private static final int HISTORIES =
-            Integer.getInteger("privacy.histories", Sample.LONG ? 500 : 8);
+            Integer.getInteger("datasets.histories", Sample.LONG ? 500 : 16);
+
+    /** With 2, only odd or only even seeds are played, which are histories of one class. */
+    private static final int STEP = Integer.getInteger("datasets.step", 1);
+
+    /** The faults that the product still has. Remove a kind with its fix, and never add one. */
+    private static final Set<Kind> KNOWN =
+            EnumSet.of(
+                    Kind.FALSELY_CURRENT,
+                    Kind.UNREAL_DATASET,
+                    Kind.MISSING_TRIGGER,
+                    Kind.NEEDLESS_TRIGGER,
+                    Kind.NEEDLESS_FAILURE,
+                    Kind.SKIPPED_PERIOD,
+                    Kind.NO_REMEDY);
 
     @TempDir Path root;
+
+    private final Set<Kind> found = EnumSet.noneOf(Kind.class);
 
     private final List<String> failures = new ArrayList<>();
     private int certified;
 
     @Test
-    void personalValuesAreOnlyWhereTheModelPermitsThem() throws Exception {
-        int end = FIRST + HISTORIES;
+    void statesTriggersAndCertificatesAgreeWithTheModel() throws Exception {
         try (ExternalSinks sinks = new ExternalSinks(folder("served"))) {
-            for (int first = FIRST; first < end; first += HISTORIES_PER_HOME) {
+            for (int first = 0; first < HISTORIES; first += HISTORIES_PER_HOME) {
                 Runi home = new Runi(folder("server" + first));
                 try (DedicatedServer _ = new DedicatedServer(home)) {
                     home.run("plugin", "install", JdbcIT.driver()).exits(0);
                     home.run("plugin", "install", JdbcIT.driver("com.mysql.cj.jdbc.Driver"))
                             .exits(0);
-                    for (int seed = first;
-                            seed < Math.min(end, first + HISTORIES_PER_HOME);
-                            seed++) {
-                        play(seed, new PrivacyHistory(seed, home.at(folder("seed" + seed)), sinks));
+                    for (int i = first; i < Math.min(HISTORIES, first + HISTORIES_PER_HOME); i++) {
+                        int seed = FIRST + i * STEP;
+                        play(seed, home.at(folder("seed" + seed)), sinks);
                     }
                 }
             }
         }
         assertThat(failures).isEmpty();
+        if (System.getProperty("datasets.histories") == null && FIRST == 1) {
+            assertThat(found).as("the known faults").containsAll(KNOWN);
+        }
         // A product that certified nothing would satisfy all other checks.
-        assertThat(certified).isGreaterThanOrEqualTo(HISTORIES / 8);
+        assertThat(certified).isGreaterThanOrEqualTo(HISTORIES / 16);
     }
 
-    private void play(int seed, PrivacyHistory history) throws Exception {
-        try {
-            history.play();
-        } catch (AssertionError e) {
-            history.violations.add(e.toString());
-        }
-        certified += history.certified ? 1 : 0;
-        System.out.printf(
-                "Seed %d: %d pipelines, %s, violations: %s%n",
-                seed,
-                history.running.size(),
-                history.certified ? "certified" : "not certified",
-                history.violations);
-        if (!history.violations.isEmpty()) {
-            failures.add("Seed " + seed + ": " + String.join("\n", history.violations) + "\n");
-            history.running.forEach(it -> it.files.values().forEach(System.out::println));
+    /** Odd seeds chain simple pipelines. Even seeds combine all steps and sinks in a few. */
+    private void play(int seed, Runi runi, ExternalSinks sinks) throws Exception {
+        long begin = System.nanoTime();
+        Violations violations = new Violations();
+        try (GeneratedHistory history =
+                seed % 2 == 1
+                        ? new DatasetHistory(seed, runi, sinks, violations)
+                        : new PrivacyHistory(seed / 2, runi, sinks, violations)) {
+            try {
+                history.play();
+            } catch (AssertionError | ConditionTimeoutException e) {
+                violations.require(false, Kind.ERROR, e.toString());
+            }
+            certified += history.certified() ? 1 : 0;
+            System.out.printf(
+                    "Seed %d: %d ms%s%s%n",
+                    seed,
+                    Duration.ofNanos(System.nanoTime() - begin).toMillis(),
+                    history.certified() ? ", certified" : "",
+                    violations);
+            found.addAll(violations.kinds);
+            if (!KNOWN.containsAll(violations.kinds)) {
+                failures.add("Seed " + seed + ": " + violations.kinds);
+            }
+            if (!violations.kinds.isEmpty()) {
+                System.out.println(history.describe());
+            }
         }
     }
 
