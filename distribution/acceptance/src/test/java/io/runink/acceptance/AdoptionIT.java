@@ -109,7 +109,7 @@ final class AdoptionIT {
         runi.write("visits.csv", "page,hits,email\nhome,1,a@example.com\n");
         runi.write("read.dsl", READ.formatted("Visit.java", "Visit"));
         assertThat(datasetCheck().toString())
-                .contains("failed", "RNK-CHECK-007", "email.length", "email.pattern");
+                .contains("failed", "RNK-CHECK-007", "email.length", "email.pattern", "ref=");
 
         runi.run(
                         "contract",
@@ -119,13 +119,16 @@ final class AdoptionIT {
                         "--format=odcs",
                         "--out=contracts/masked.yaml")
                 .exits(0);
-        runi.write("read.dsl", READ.formatted("masked.yaml", "VisitMasked"));
+        runi.write(
+                "read.dsl",
+                READ.formatted("masked.yaml", "VisitMasked")
+                        .replace("\"page\"", "\"page\", \"email\""));
 
         assertThat(datasetCheck().path("status").asText()).isEqualTo("passed");
         herd.complete("load.dsl");
         JsonNode read = herd.complete("read.dsl");
         assertThat(read.at("/rows/written").asLong()).isOne();
-        assertThat(read.path("warnings").toString()).doesNotContain("RNK-SOURCE-003");
+        assertThat(read.path("warnings")).isEmpty();
     }
 
     private JsonNode datasetCheck() {

@@ -212,6 +212,31 @@ final class DraftsIT {
         post("deploy", planned(edit(renamed, "scenario", "out/clicks", "out/taps")), 200);
     }
 
+    @Test
+    void aDraftRefersToTheSinkOfADeployment() throws Exception {
+        post("deploy", planned(draft("signups")), 200);
+        ObjectNode reader =
+                draft("report")
+                        .put("contract", "")
+                        .put(
+                                "scenario",
+"""
+@every(day, at="07:00", in="UTC")
+Scenario: report
+  @source(ref="out/signups")
+  @sink("csv://herds/main/out/report.csv")
+  @dlq("json://herds/main/rejected/report.json")
+""");
+
+        JsonNode checked = post("check", reader, 200);
+
+        assertThat(checked.toString()).contains("\"email\":\"redact\"").doesNotContain("RNK-");
+        post("deploy", planned(reader), 200);
+        assertCode(
+                post("check", edit(reader, "scenario", "signups", "signup"), 200),
+                "RNK-COMPILE-120");
+    }
+
     private boolean storesSample(ObjectNode draft) throws Exception {
         return post("plan", draft, 200).required("storeSample").asBoolean();
     }

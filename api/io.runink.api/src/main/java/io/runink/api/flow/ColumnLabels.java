@@ -31,6 +31,7 @@ public final class ColumnLabels {
     private final Map<String, Map<String, List<ColumnOrigin>>> byNode = new HashMap<>();
     private final Map<String, Map<String, Field>> inherited;
     private final Map<String, List<Field>> reachable;
+    private final Set<String> unconfirmed;
     private final Map<String, List<Field>> subjectKeys = new HashMap<>();
     private final Map<String, Map<String, StoredMask>> claims = new HashMap<>();
 
@@ -54,6 +55,15 @@ public final class ColumnLabels {
             ColumnFlow flow,
             Map<String, Map<String, Field>> inherited,
             Map<String, List<Field>> reachable) {
+        this(flow, inherited, reachable, Set.of());
+    }
+
+    private ColumnLabels(
+            ColumnFlow flow,
+            Map<String, Map<String, Field>> inherited,
+            Map<String, List<Field>> reachable,
+            Set<String> unconfirmed) {
+        this.unconfirmed = Set.copyOf(unconfirmed);
         this.reachable = Map.copyOf(reachable);
         this.flow = flow;
         this.inherited = Map.copyOf(inherited);
@@ -62,6 +72,11 @@ public final class ColumnLabels {
     /** Creates labels that treat third-party steps as unknown code. */
     public static ColumnLabels of(Dag dag) {
         return new ColumnLabels(ColumnFlow.of(dag));
+    }
+
+    /** Returns the labels for the case that no record confirms the stored masks of some sources. */
+    public ColumnLabels doubting(Set<String> sources) {
+        return new ColumnLabels(flow, inherited, reachable, sources);
     }
 
     public ColumnFlow flow() {
@@ -108,9 +123,13 @@ public final class ColumnLabels {
         return byNode.getOrDefault(node.name(), Map.of()).getOrDefault(column, List.of());
     }
 
-    /** Returns whether the labels of a dataset add to those of a source's contract. */
+    /**
+     * Returns whether the labels of a source depend on its dataset, and not only on its contract.
+     */
     public boolean inherits(String source) {
-        return inherited.containsKey(source) || reachable.containsKey(source);
+        return inherited.containsKey(source)
+                || reachable.containsKey(source)
+                || unconfirmed.contains(source);
     }
 
     /** Returns the contract that declares an origin's column. */
@@ -241,8 +260,11 @@ public final class ColumnLabels {
         StoredMask stored =
                 claims.computeIfAbsent(name, _ -> StoredMask.claimedBy(flow.output(source)))
                         .get(field.name());
-        if (stored != null) {
+        boolean doubted = unconfirmed.contains(name);
+        // A mere claim does not override what another contract requires of the dataset.
+        if (stored != null && !(doubted && required != null)) {
             own = own.with(stored.mask()).with(Change.STORED);
+            own = doubted ? own.with(Change.UNCONFIRMED) : own;
             own = stored.computed() ? own.with(Change.COMPUTED) : own;
         }
         all.add(own);

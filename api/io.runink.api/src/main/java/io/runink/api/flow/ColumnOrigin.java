@@ -55,7 +55,9 @@ public record ColumnOrigin(
         /** A later contract has declared that it contains no personal data. */
         EXEMPTED,
         /** Their source claims that they were masked before they were stored. */
-        STORED
+        STORED,
+        /** No record confirms that claim, and no mask was applied since. */
+        UNCONFIRMED
     }
 
     public ColumnOrigin {
@@ -117,6 +119,11 @@ public record ColumnOrigin(
     }
 
     ColumnOrigin with(AppliedMask mask) {
+        if (has(Change.UNCONFIRMED)) {
+            Set<Change> rest = EnumSet.copyOf(changes);
+            rest.remove(Change.UNCONFIRMED);
+            return new ColumnOrigin(node, field, personal, basis, List.of(), rest).with(mask);
+        }
         if (has(Change.MASK_ASSUMED)) {
             Set<Change> rest = EnumSet.copyOf(changes);
             rest.remove(Change.MASK_ASSUMED);

@@ -103,6 +103,43 @@ final class LanguageServerTest {
     }
 
     @Test
+    void aReferenceWithoutASinkIsReportedInAScenarioWithoutQueries() throws IOException {
+        CliFixture bench = new CliFixture(root);
+        String text = "@source(ref=\"people\")";
+        Path scenario = Files.writeString(bench.directory.resolve("s.dsl"), text);
+        Location place = new Location("s.dsl", 1, 1);
+        Tag tag =
+                new Tag(
+                        "source",
+                        List.of(new Tag.Argument("ref", new Tag.Value.Text("people"), place)),
+                        place);
+        ScenarioReader reader =
+                (_, _) ->
+                        Outcome.done(
+                                List.of(new Scenario("F", "S", List.of(tag), List.of(), place)));
+        bench.services.add(ScenarioReader.class, this, () -> reader);
+        bench.compiler.problems =
+                List.of(
+                        new Problem(
+                                "RNK-COMPILE-120",
+                                ErrorType.USER,
+                                ExitStatus.BAD_INPUT,
+                                place,
+                                "no such sink",
+                                "correct it"));
+
+        String out =
+                bench.given(
+                                notice(
+                                        "textDocument/didOpen",
+                                        opened(scenario.toUri().toString(), text)))
+                        .run("language-server")
+                        .out();
+
+        assertThat(out).contains("RNK-COMPILE-120", "no such sink");
+    }
+
+    @Test
     void anEditorIsAnsweredUntilItEnds() throws IOException {
         String uri = "file:///x/Orders.java";
         Map<String, Object> place =

@@ -50,7 +50,7 @@ final class FileCheck {
                     .forEach(it ->
                             found.add(diagnostic(it.problem().problem(), severity(it), text)));
         }
-        if (query(uri) || (scenario && text.contains("sql"))) {
+        if (query(uri) || (scenario && (text.contains("sql") || text.contains("ref")))) {
             new QueryCheck(session)
                     .of(uri, open)
                     .forEach(it ->

@@ -23,13 +23,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the problems of SQL queries by compiling the scenarios that use them. */
+/** Finds the problems of SQL queries and references by compiling the scenarios that use them. */
 final class QueryCheck {
 
     /** A problem, located in the checked document. */
     record Finding(Problem problem, boolean error) {}
 
-    private static final Pattern QUERY_CODES = Pattern.compile("RNK-COMPILE-(059|06[0-3])");
+    private static final Pattern QUERY_CODES = Pattern.compile("RNK-COMPILE-(059|06[0-3]|12[0-4])");
 
     /** Scenarios are rarely nested more than two directories deep. */
     private static final int DEPTH_MAX = 4;
@@ -78,7 +78,8 @@ final class QueryCheck {
             String file, Scenario scenario, String document, Map<String, String> unsaved) {
         List<Tag> steps =
                 scenario.tags("step").filter(it -> it.text().equals(Optional.of("sql"))).toList();
-        if (steps.isEmpty()) {
+        if (steps.isEmpty()
+                && scenario.tags("source").allMatch(it -> it.argument("ref").isEmpty())) {
             return List.of();
         }
         DagCompiler.Request request =

@@ -314,7 +314,9 @@ public final class SourceNames implements SourceColumns {
         if (!unknown.isEmpty()) {
             checkOverwritten(missing);
         }
-        differ(missing, List.copyOf(unknown));
+        if (!contract.referenced()) {
+            differ(missing, List.copyOf(unknown));
+        }
     }
 
     private void report(Set<Difference> differences) {
@@ -394,7 +396,17 @@ public final class SourceNames implements SourceColumns {
     }
 
     private void differ(List<String> missing, List<String> others) {
-        if (!missing.isEmpty() || !others.isEmpty()) {
+        if (contract.referenced()) {
+            // A table can have columns that its sink does not write, and that no reference can
+            // read.
+            if (!missing.isEmpty()) {
+                warnings.warn(
+                        SourceError.COLUMNS_DIFFER.problem(
+                                StoredSentences.columnsDiffer(
+                                        source, shown(missing), shown(List.of())),
+                                "run the present version of the scenario that writes it"));
+            }
+        } else if (!missing.isEmpty() || !others.isEmpty()) {
             warnings.warn(
                     SourceError.COLUMNS_DIFFER.problem(
                             StoredSentences.columnsDiffer(source, shown(missing), shown(others)),

@@ -116,6 +116,7 @@ final class ContractUpdate {
                     new GoldenInputs(
                                     workspace,
                                     services.scenarioReader(),
+                                    services.compiler(),
                                     services.plugins().get().schemes())
                             .extend(file(old), old, contracts.get(i)));
         }

@@ -1,5 +1,6 @@
 package io.runink.delivery.drift;
 
+import io.runink.api.dag.DagCompiler;
 import io.runink.api.contract.ContractFormats;
 import io.runink.api.contract.ContractReader;
 import io.runink.api.evolution.ContractComparer;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 public record DriftServices(
         Supplier<ArrivedData> arrivedData,
         Supplier<ContractComparer> comparer,
+        Supplier<DagCompiler> compiler,
         Supplier<ContractFormats> formats,
         Supplier<ContractReader> contractReader,
         Supplier<ContractRegistry> contractRegistry,
@@ -26,6 +28,7 @@ public record DriftServices(
         this(
                 services.lazy(ArrivedData.class),
                 services.lazy(ContractComparer.class),
+                services.lazy(DagCompiler.class),
                 services.lazy(ContractFormats.class),
                 services.lazy(ContractReader.class),
                 services.lazy(ContractRegistry.class),

@@ -1,5 +1,11 @@
 package io.runink.delivery.drift;
 
+import java.util.TreeMap;
+import java.util.Map;
+import io.runink.api.error.Outcome;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.DagCompiler;
+import io.runink.api.dag.Dag;
 import io.runink.api.contract.Contract;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
@@ -22,7 +28,11 @@ import java.util.stream.Stream;
  * Adds adopted columns, without values, to the inputs of golden tests. A source that lacks a column
  * fails if its rows overwrite others, so the test could not even be recorded again.
  */
-record GoldenInputs(Workspace workspace, Supplier<ScenarioReader> scenarioReader, Schemes schemes) {
+record GoldenInputs(
+        Workspace workspace,
+        Supplier<ScenarioReader> scenarioReader,
+        Supplier<DagCompiler> compiler,
+        Schemes schemes) {
 
     /** A CSV record. Only a quote at the start of a value can enclose line breaks. */
     private static final Pattern RECORD =
@@ -36,13 +46,35 @@ record GoldenInputs(Workspace workspace, Supplier<ScenarioReader> scenarioReader
             return List.of();
         }
         List<String> changed = new ArrayList<>();
-        for (String file : inputs(contractFile, now.name())) {
+        for (ScenarioSources it : ScenarioSources.all(workspace, scenarioReader)) {
+            Scenario scenario = read(it);
+            if (it.contracts().contains(contractFile)) {
+                changed.addAll(extend(candidates(scenario, now.name()), columns.getFirst(), added));
+            }
+            referenced(it, scenario)
+                    .forEach((source, contract) -> {
+                        List<String> read =
+                                contract.fields().stream().map(ColumnNames::sourceName).toList();
+                        // The writer may have omitted the new columns.
+                        changed.addAll(
+                                extend(
+                                        inputs(scenario, source),
+                                        read.getFirst(),
+                                        added.stream().filter(read::contains).toList()));
+                    });
+        }
+        return changed;
+    }
+
+    private List<String> extend(Stream<String> candidates, String known, List<String> added) {
+        List<String> changed = new ArrayList<>();
+        for (String file : candidates.filter(it -> Files.isRegularFile(path(it))).toList()) {
             String text = TextFile.read(path(file), file);
             String extended = text;
             for (String column : added) {
                 extended =
                         file.endsWith(".csv")
-                                ? csv(extended, columns.getFirst(), column)
+                                ? csv(extended, known, column)
                                 : json(extended, column);
             }
             if (!extended.equals(text)) {
@@ -53,19 +85,39 @@ record GoldenInputs(Workspace workspace, Supplier<ScenarioReader> scenarioReader
         return changed;
     }
 
-    private List<String> inputs(String contractFile, String contract) {
-        return ScenarioSources.all(workspace, scenarioReader).stream()
-                .filter(it -> it.contracts().contains(contractFile))
-                .flatMap(it ->
-                        scenarioReader
-                                .get()
-                                .read(it.file(), TextFile.read(path(it.file()), it.file()))
-                                .orThrow()
-                                .stream()
-                                .filter(one -> one.name().equals(it.name())))
-                .flatMap(it -> candidates(it, contract))
-                .filter(it -> Files.isRegularFile(path(it)))
-                .toList();
+    private Scenario read(ScenarioSources it) {
+        return scenarioReader
+                .get()
+                .read(it.file(), TextFile.read(path(it.file()), it.file()))
+                .orThrow()
+                .stream()
+                .filter(one -> one.name().equals(it.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the contracts of the tables that a tested scenario refers to, by source. */
+    private Map<String, Contract> referenced(ScenarioSources files, Scenario scenario) {
+        Map<String, Contract> all = new TreeMap<>();
+        if (scenario.tags("golden").findAny().isPresent()
+                && scenario.tags("source").anyMatch(it -> it.argument("ref").isPresent())
+                && compiler.get()
+                                .compile(
+                                        new DagCompiler.Request(
+                                                files.file(),
+                                                files.name(),
+                                                List.of(),
+                                                "",
+                                                workspace.root()))
+                        instanceof Outcome.Done<DagCompiler.Compiled> done) {
+            Dag dag = done.value().dag();
+            dag.nodes(Node.Source.class)
+                    .filter(it ->
+                            dag.contract(it.contract()).referenced()
+                                    && schemes.of(it.uri()).is(DatasetKind.TABLE))
+                    .forEach(it -> all.put(it.name(), dag.contract(it.contract())));
+        }
+        return all;
     }
 
     /** A file source's input has that source's own layout and encoding, so it is left alone. */
@@ -74,10 +126,13 @@ record GoldenInputs(Workspace workspace, Supplier<ScenarioReader> scenarioReader
                 .filter(it -> it.texts("contract").contains(contract))
                 .filter(it -> schemes.of(it.text().orElse("")).is(DatasetKind.TABLE))
                 .flatMap(it -> it.text("name").stream())
-                .flatMap(name ->
-                        scenario.tags("golden")
-                                .flatMap(it -> it.text().stream())
-                                .map(it -> it + "/in/" + name))
+                .flatMap(it -> inputs(scenario, it));
+    }
+
+    private static Stream<String> inputs(Scenario scenario, String source) {
+        return scenario.tags("golden")
+                .flatMap(it -> it.text().stream())
+                .map(it -> it + "/in/" + source)
                 .flatMap(it -> Stream.of(it + ".csv", it + ".json"));
     }
 

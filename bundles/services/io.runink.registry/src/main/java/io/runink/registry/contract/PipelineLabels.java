@@ -1,5 +1,10 @@
 package io.runink.registry.contract;
 
+import io.runink.servicekit.history.StoredDatasets;
+import io.runink.api.flow.StoredMask;
+import io.runink.api.dag.Node;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.ClaimedMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.flow.ColumnFlow;
@@ -66,7 +71,31 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
         InheritedLabels inherited = new InheritedLabels(flow, datasets, known, copies, schemes);
 
         return new PipelineLabels(
-                inherited.columns(), own.stream().toList(), recorded.unreadable());
+                inherited.columns().doubting(unconfirmed(context, dag, datasets, schemes)),
+                own.stream().toList(),
+                recorded.unreadable());
+    }
+
+    /**
+     * Returns the sources with declared masks that no record confirms. Those of references need no
+     * approval, because every run requires their confirmation.
+     */
+    private static Set<String> unconfirmed(
+            ServiceContext context, Dag dag, BoundDatasets datasets, Schemes schemes) {
+        if (dag.contracts().stream().allMatch(it -> StoredMask.claimedBy(it).isEmpty())) {
+            return Set.of();
+        }
+        // This also imports the runs of earlier releases, whose records planning needs.
+        DatasetRecords records = StoredDatasets.read(context);
+        return dag.nodes(Node.Source.class)
+                .filter(it ->
+                        !dag.contract(it.contract()).referenced()
+                                && !datasets.pattern(it).isEmpty())
+                .flatMap(it ->
+                        ClaimedMask.of(dag, it, datasets.pattern(it), records, schemes).stream())
+                .filter(it -> !it.confirmed())
+                .map(it -> it.source().name())
+                .collect(Collectors.toSet());
     }
 
     private static List<String> place(DatasetLabel it) {

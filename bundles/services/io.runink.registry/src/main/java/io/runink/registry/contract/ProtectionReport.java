@@ -95,6 +95,7 @@ public final class ProtectionReport {
                 it.kind().possible() ? ProtectionState.POSSIBLE : ProtectionState.EXPOSED,
                 switch (it.kind()) {
                     case WEAK_MASK -> "the mask is too weak";
+                    case UNCONFIRMED_MASK -> "no record confirms the mask that its contract claims";
                     case EQUAL_COLUMN -> "a join equates the two columns";
                     case FILE_NAME -> "the values are in directory names";
                     case COMPUTED_FILE_NAME -> "the values may be in directory names";

@@ -1,0 +1,155 @@
+package io.runink.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.Masking;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
+import io.runink.api.contract.Field;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.flow.StoredMask;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.DatasetWrite.Rewrite;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ClaimedMaskTest {
+
+    private static final String TABLE = "postgres://db:5432/dwh/public.people";
+
+    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private Instant now = Instant.EPOCH;
+
+    private static Content content(String column, String mask) {
+        Form form =
+                new Form(
+                        Masking.parse(mask).map(it -> new Form.Mask(it, "", "", "")).stream()
+                                .toList());
+        return new Content(
+                Content.Kind.LISTED,
+                List.of(
+                        new Content.Column(
+                                column,
+                                "string",
+                                Content.Personal.YES,
+                                false,
+                                "",
+                                List.of(form),
+                                List.of())),
+                List.of());
+    }
+
+    private void write(String uri, Content content, Periods periods, Rewrite rewrite) {
+        Dataset dataset = Dataset.of("other", uri, Schemes.RELEASED).orElseThrow();
+        now = now.plusSeconds(1);
+        editor.complete(
+                new DatasetWrite(
+                        dataset,
+                        editor.add(content),
+                        periods,
+                        "",
+                        "load",
+                        "sink",
+                        List.of(),
+                        rewrite),
+                now,
+                now,
+                now);
+    }
+
+    private String verdict(String uri) {
+        Field email =
+                new Field("email", "email", DataType.of(DataType.Kind.STRING), true, null, null);
+        Contract contract =
+                new Contract(
+                        "C",
+                        "c",
+                        "1.0.0",
+                        "",
+                        "C",
+                        List.of(email),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        List.of(),
+                        new TreeMap<>(Map.of(StoredMask.LABEL, "email: pseudonym, key people")));
+        Node.Source source = new Node.Source("in", uri, "C", true);
+        Dag dag =
+                new Dag(
+                        Dag.REFERENCES,
+                        "S",
+                        "",
+                        new TreeMap<>(),
+                        List.of(contract),
+                        List.of(source),
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>());
+        ClaimedMask claim =
+                ClaimedMask.of(dag, source, uri, editor.records(), Schemes.RELEASED).getFirst();
+        return claim.confirmed()
+                ? "confirmed"
+                : claim.contradictions().isEmpty() ? "unknown" : "weaker";
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "email, pseudonym, confirmed",
+        "email, redact, confirmed",
+        "email, null, confirmed",
+        "email, tokenize, weaker",
+        "email, partial, weaker",
+        "E_Mail, clear, weaker",
+        "phone, clear, confirmed"
+    })
+    void everyLayerMustHideAtLeastAsMuch(String column, String mask, String expected) {
+        write(TABLE, content(column, mask), Periods.ALL, Rewrite.NONE);
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.NONE);
+
+        assertThat(verdict("postgres://db:5432/dwh/people")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, weaker", "KEYS, weaker", "ROWS, confirmed", "ALL, confirmed"})
+    void onlyARewriteOfAllRowsRemovesAContradiction(Rewrite rewrite, String expected) {
+        write(TABLE, content("email", "clear"), Periods.ALL, Rewrite.NONE);
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, rewrite);
+
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "csv:///lake/2027-01-01.csv, weaker",
+        "csv:///lake/2027-01-02.csv, confirmed",
+        "csv:///lake/2027-01-03.csv, unknown",
+        "csv:///lake/????-??-??.csv, weaker",
+        "csv:///lake/*.csv, weaker",
+        "csv:///lake/other.csv, unknown",
+        "csv:///pond/2027-01-02.csv, unknown"
+    })
+    void onlyThePartitionsThatAreReadCount(String uri, String expected) {
+        String days = "csv:///lake/????-??-??.csv";
+        write(days, content("email", "clear"), Periods.of("2027-01-01"), Rewrite.ALL);
+        write(days, content("email", "pseudonym"), Periods.of("2027-01-02"), Rewrite.ALL);
+
+        assertThat(verdict(uri)).isEqualTo(expected);
+    }
+
+    @Test
+    void neitherAnotherServerNorRowsOfAnUnknownPipelineConfirmAMask() {
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
+        assertThat(verdict(TABLE.replace("db:", "shop:"))).isEqualTo("unknown");
+
+        write(TABLE, Content.UNKNOWN, Periods.ALL, Rewrite.NONE);
+        assertThat(verdict(TABLE)).isEqualTo("weaker");
+    }
+}
