@@ -18,6 +18,7 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
 import io.runink.compliance.cluster.OutputErasure;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +91,20 @@ final class PartLabelsTest {
 
     private void pipeline(String name, String from, String to, List<String> masked, Field... fields)
             throws IOException {
-        RunRecord run = run(name, RunStatus.COMPLETED);
+        RunReport report =
+                new RunReport(
+                        "",
+                        "inn",
+                        "completed",
+                        "",
+                        "none",
+                        new RunReport.Rows(1, 1, 0, 0),
+                        List.of(),
+                        List.of(new RunReport.Output("out", to, 1, 1, "")),
+                        null,
+                        1,
+                        List.of());
+        RunRecord run = run(name, RunStatus.COMPLETED, report);
         dags.put(
                 Files.writeString(new DagStore(bench.home).jar(run.dagDigest()), ""),
                 new Dag(
@@ -132,6 +147,10 @@ final class PartLabelsTest {
 
     /** By default, each run has its own version. */
     private RunRecord run(String name, RunStatus status) {
+        return run(name, status, null);
+    }
+
+    private RunRecord run(String name, RunStatus status, @Nullable RunReport report) {
         int number = bench.runs.records.size();
         RunRecord run =
                 new RunRecord(
@@ -143,7 +162,7 @@ final class PartLabelsTest {
                         ComplianceFixture.START.plusSeconds(number),
                         status,
                         List.of(),
-                        null);
+                        report);
         bench.runs.records.add(run);
         return run;
     }

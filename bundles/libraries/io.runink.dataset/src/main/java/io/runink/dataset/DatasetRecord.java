@@ -23,12 +23,17 @@ public record DatasetRecord(
     /**
      * A source or a task.
      *
+     * @param contract the ID of its contract; empty for a task. A node has an entry for each
+     *     contract that it has used, because only a later version can withdraw what a contract has
+     *     declared
      * @param content the digest of the content that its contract declares; empty for a task
      */
-    public record Reader(String pipeline, String node, String content) {
+    public record Reader(String pipeline, String node, String contract, String content) {
 
-        boolean sameNode(Reader other) {
-            return pipeline.equals(other.pipeline) && node.equals(other.node);
+        boolean replaces(Reader other) {
+            return pipeline.equals(other.pipeline)
+                    && node.equals(other.node)
+                    && contract.equals(other.contract);
         }
     }
 
@@ -82,7 +87,7 @@ public record DatasetRecord(
             return this;
         }
         List<Reader> all = new ArrayList<>(readers);
-        all.removeIf(reader::sameNode);
+        all.removeIf(reader::replaces);
         all.add(reader);
         return new DatasetRecord(dataset, layers, all, changes);
     }

@@ -7,12 +7,15 @@ import io.runink.api.scheme.Schemes;
 import io.runink.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -150,6 +153,20 @@ public final class DatasetRecords {
         return whole.substring(Math.max(whole.lastIndexOf('.'), whole.lastIndexOf('/')) + 1)
                 .replace("\"", "")
                 .toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns some records, and all those from which their rows derive. */
+    public List<DatasetRecord> withInputs(List<DatasetRecord> first) {
+        List<DatasetRecord> found = new ArrayList<>(first);
+        Set<DatasetId> seen = new HashSet<>(first.stream().map(DatasetRecord::id).toList());
+        for (int i = 0; i < found.size(); i++) {
+            found.get(i).layers().stream()
+                    .flatMap(it -> it.inputs().stream())
+                    .filter(seen::add)
+                    .flatMap(it -> find(it).stream())
+                    .forEach(found::add);
+        }
+        return found;
     }
 
     /** Returns whether a content is stored. */

@@ -166,7 +166,7 @@ public final class RecordEditor {
                         records.find(earlier.id()).orElse(DatasetRecord.of(earlier.dataset())),
                         earlier.layers());
         for (DatasetRecord.Reader it : earlier.readers()) {
-            record = record.readers().stream().anyMatch(it::sameNode) ? record : record.with(it);
+            record = record.readers().stream().anyMatch(it::replaces) ? record : record.with(it);
         }
         for (DatasetChange it : earlier.changes()) {
             record = record.with(it);

@@ -99,9 +99,10 @@ public final class RunUse {
     private DatasetUpdate.Read read(Node.Source source, Dataset dataset) {
         String content =
                 digests.computeIfAbsent(source.name(), _ -> digest(pipeline.declared(source)));
+        String contract = dag().contract(source.contract()).id();
         return new DatasetUpdate.Read(
                 dataset,
-                new DatasetRecord.Reader(pipeline.dag().scenario(), source.name(), content));
+                new DatasetRecord.Reader(dag().scenario(), source.name(), contract, content));
     }
 
     /** Returns what the records say about the rows that a source reads. */

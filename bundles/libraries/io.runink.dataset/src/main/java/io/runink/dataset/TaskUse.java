@@ -58,7 +58,7 @@ public final class TaskUse {
     }
 
     private Stream<DatasetUpdate.Read> reads(List<String> uris, String node) {
-        DatasetRecord.Reader reader = new DatasetRecord.Reader(scenario(), node, "");
+        DatasetRecord.Reader reader = new DatasetRecord.Reader(scenario(), node, "", "");
         return uris.stream()
                 .flatMap(it -> run.pipeline().dataset(it).stream())
                 .map(it -> new DatasetUpdate.Read(it, reader));

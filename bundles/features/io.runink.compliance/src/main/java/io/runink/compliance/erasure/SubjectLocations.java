@@ -5,7 +5,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.InputFile;
 import io.runink.api.run.RunReport;
-import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PersonalColumn;
@@ -109,7 +109,7 @@ final class SubjectLocations {
 
     private final List<PersonalColumn> undeclared;
     private final LegalHolds holds;
-    private final HerdLabels labels;
+    private final RunLabels labels;
     private final PassedKeys passed;
 
     /** Files that sources with {@code since} have read, each with the names of the pipelines. */
@@ -119,7 +119,7 @@ final class SubjectLocations {
         this.context = context;
         this.last = pipelines.list().stream().map(it -> it.run().run()).collect(Collectors.toSet());
         this.undeclared = PersonalColumn.undeclared(context, pipelines);
-        this.labels = new HerdLabels(context, pipelines);
+        this.labels = new RunLabels(context, pipelines);
         this.passed = new PassedKeys(context, pipelines.versions());
         this.holds = new LegalHolds(context, pipelines.list());
     }

@@ -10,7 +10,7 @@ import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
@@ -59,7 +59,7 @@ final class SubjectRows {
     private final List<PipelineRun> last;
 
     private final EarlierRuns earlier;
-    private final HerdLabels labels;
+    private final RunLabels labels;
 
     /** Earlier positions of the person's rows in sources, which may since have been deleted. */
     private final Set<RowSearch.Found> before;
@@ -90,7 +90,7 @@ final class SubjectRows {
         this.last = pipelines.list();
         this.person = new SubjectValueSearch(context, datasets, key, pipelines.versions());
         this.earlier = EarlierRuns.of(context, pipelines, key);
-        this.labels = new HerdLabels(context, pipelines);
+        this.labels = new RunLabels(context, pipelines);
         this.locations = new SubjectLocations(context, pipelines);
         this.sources =
                 new SourceSearch(context, search, locations, unsearched, compared, new HashMap<>());

@@ -12,6 +12,7 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plan.ErasureWork;
 import io.runink.api.plan.ErasureWork.Result;
 import io.runink.api.run.Bindings;
+import io.runink.api.scheme.Schemes;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.pipeline.KeyColumns;
@@ -19,8 +20,13 @@ import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.dataset.Content;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetRecords;
 import io.runink.service.preview.RowRemoval;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.connector.ColumnNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -124,6 +130,7 @@ final class SubjectTables {
     private final DatasetServices datasets;
     private final SubjectKey key;
     private final List<PipelineRun> runs;
+    private final DatasetRecords records;
     private final List<OtherSource> others = new ArrayList<>();
 
     /**
@@ -140,6 +147,7 @@ final class SubjectTables {
         this.datasets = datasets;
         this.key = key;
         this.runs = runs;
+        this.records = StoredDatasets.read(context);
     }
 
     /** Adds the source tables that only earlier runs have selected. */
@@ -242,7 +250,7 @@ final class SubjectTables {
                                 by.dataset(context, node),
                                 by,
                                 node,
-                                sink ? withEarlierMasks(by, columns.keys()) : columns.keys(),
+                                sink ? inStoredForms(by, node, columns.keys()) : columns.keys(),
                                 columns.complete() && (!sink || by.hasOneDataset(context, node)),
                                 holds.reason(by, node, by.dataset(context, node)));
                 Place place =
@@ -281,34 +289,44 @@ final class SubjectTables {
                         .isPresent();
     }
 
-    /** Adds the masks of other pipelines, if a run may have read keys that they had masked. */
-    private List<ErasureWork.Key> withEarlierMasks(PipelineRun by, List<ErasureWork.Key> keys) {
-        List<PipelineRun> before = new ArrayList<>(List.of(by));
-        for (int i = 0; i < before.size(); i++) {
-            PipelineRun reader = before.get(i);
-            runs.stream()
-                    .filter(it -> it.feeds(reader) && before.stream().noneMatch(it::samePipeline))
-                    .toList()
-                    .forEach(before::add);
-        }
-        List<ErasureWork.Mask> masks = new ArrayList<>();
-        for (PipelineRun other : before.subList(1, before.size())) {
-            other.dag()
-                    .nodes(Node.Sink.class)
-                    .flatMap(it -> KeyColumns.of(context.plugins(), key, other, it).keys().stream())
-                    .forEach(it -> masks.addAll(it.masks()));
-        }
+    /** Adds the masks that the keys have in the records of a table and of its inputs. */
+    private List<ErasureWork.Key> inStoredForms(
+            PipelineRun by, Node sink, List<ErasureWork.Key> keys) {
+        Schemes schemes = by.schemes(context);
+        List<DatasetRecord> table =
+                Dataset.of(by.run().herd(), by.allPartitions(context, sink), schemes)
+                        .map(it -> records.overlapping(it, schemes))
+                        .orElse(List.of());
+        List<Content> stored =
+                records.withInputs(table).stream()
+                        .flatMap(it -> it.layers().stream())
+                        .map(it -> records.content(it.content()))
+                        .toList();
         return keys.stream()
                 .map(it ->
-                        it.column().type().kind() != DataType.Kind.STRING
-                                ? it
-                                : new ErasureWork.Key(
-                                        it.column(),
-                                        it.ignoreCase(),
-                                        Stream.concat(it.masks().stream(), masks.stream())
-                                                .distinct()
-                                                .toList()))
+                        it.column().type().kind() == DataType.Kind.STRING
+                                ? inForms(it, stored)
+                                : it)
                 .toList();
+    }
+
+    private static ErasureWork.Key inForms(ErasureWork.Key key, List<Content> stored) {
+        String name = ColumnNames.sourceName(key.column());
+        // An input can have the key under another name.
+        Stream<ErasureWork.Mask> masks =
+                stored.stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.column(name).stream(),
+                                        it.columns().stream().filter(Content.Column::key)))
+                        .flatMap(it -> it.forms().stream())
+                        .flatMap(it -> it.masks().stream())
+                        .filter(it -> it.method().keyed())
+                        .map(it -> new ErasureWork.Mask(it.method(), it.key()));
+        return new ErasureWork.Key(
+                key.column(),
+                key.ignoreCase(),
+                Stream.concat(key.masks().stream(), masks).distinct().toList());
     }
 
     private Map<Table, Result> run(Login login, List<Table> tables, boolean delete) {

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A dataset with personal data that a pipeline has read, but not in its latest run. Its labels
- * remain in force, even if the outputs of that run have been replaced.
+ * A dataset with personal data that a pipeline has read, but not in its latest run. Its keys remain
+ * in force, even if the outputs of that run have been replaced.
  *
  * @param by the latest run that read it, without flows
  */
@@ -127,11 +127,6 @@ public record OtherSource(PipelineRun by, Node.Source node, Selection selection)
 
     List<DatasetKey> keys(ServiceContext context) {
         return DatasetKey.declaredBy(
-                by.columns(context.plugins()), uri(context), by.schemes(context));
-    }
-
-    List<DatasetLabel> labels(ServiceContext context) {
-        return DatasetLabel.declaredBy(
                 by.columns(context.plugins()), uri(context), by.schemes(context));
     }
 

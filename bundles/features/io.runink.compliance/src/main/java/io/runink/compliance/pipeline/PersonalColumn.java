@@ -105,7 +105,7 @@ public record PersonalColumn(
                         .filter(it -> !it.source())
                         .toList();
         List<PersonalColumn> columns = new ArrayList<>();
-        HerdLabels labels = new HerdLabels(context, all);
+        RunLabels labels = new RunLabels(context, all);
         for (PipelineRun by : all.versions()) {
             for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
                 DatasetName dataset = by.dataset(context, sink);

@@ -14,7 +14,7 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PartOutputs;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PersonalOutputs;
@@ -304,7 +304,7 @@ public record PersonalDataAudit(
 
     /** Omits the columns that a dataset's label protects, which are undeclared ones. */
     private List<MaskingFault> disclosures(VisiblePipelines all) {
-        HerdLabels labels = new HerdLabels(context, all);
+        RunLabels labels = new RunLabels(context, all);
         Set<MaskingFault> faults = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
             labels.disclosures(by)
@@ -322,7 +322,7 @@ public record PersonalDataAudit(
 
     /** Returns one entry for each personal column that unknown code may copy to a dataset. */
     private List<PossibleExposure> possible(VisiblePipelines all) {
-        HerdLabels labels = new HerdLabels(context, all);
+        RunLabels labels = new RunLabels(context, all);
         Set<PossibleExposure> found = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
             Map<List<String>, List<String>> columns = new LinkedHashMap<>();

@@ -8,7 +8,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.HerdLabels;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -112,7 +112,7 @@ public record RetentionAudit(
      */
     private List<String> unlimited(VisiblePipelines all, Map<DatasetName, DatasetRetention> kept) {
         Coverage coverage = new PersonalOutputs(context, all).coverage();
-        HerdLabels labels = new HerdLabels(context, all);
+        RunLabels labels = new RunLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
             for (Node end : by.ends().toList()) {

@@ -3,6 +3,7 @@ package io.runink.servicekit.history;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -53,7 +54,7 @@ public record FirstReleaseRuns(String herd, String scenario, String dag, EndedRu
 
     /**
      * Reconstructs its group. The workspace follows from an output that has the relative path of
-     * its sink. Without one, the group has no DAG, and its content is unknown.
+     * its sink. Without one, the sources with relative paths are unknown, and are omitted.
      */
     RunGroup group(Optional<Dag> compiled) {
         SortedMap<String, String> replaced = new TreeMap<>();
@@ -72,12 +73,19 @@ public record FirstReleaseRuns(String herd, String scenario, String dag, EndedRu
                 }
             }
         }
+        if (workspace.isEmpty()) {
+            workspace = "/";
+            compiled.stream()
+                    .flatMap(it -> it.nodes(Node.Source.class))
+                    .filter(it -> RemoteUri.parse(it.uri()).isEmpty() && !it.uri().contains(":///"))
+                    .forEach(it -> replaced.put(it.name(), "file://" + DatasetUri.DISCARD));
+        }
         Bindings bindings = new Bindings("", new TreeMap<>(), new TreeMap<>(), replaced);
-        String known = workspace.isEmpty() ? "" : dag;
+
         Map<String, Instant> changed = new HashMap<>();
         last.outputs().keySet().forEach(it -> changed.put(it, last.until()));
         return new RunGroup(
-                new RunDefinition(herd, scenario, "", known, workspace, bindings, false),
+                new RunDefinition(herd, scenario, "", dag, workspace, bindings, false),
                 last,
                 null,
                 changed,

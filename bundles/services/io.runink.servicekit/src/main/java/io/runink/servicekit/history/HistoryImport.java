@@ -124,9 +124,7 @@ final class HistoryImport {
     }
 
     private Optional<Dag> dag(String digest) {
-        return digest.isEmpty()
-                ? Optional.empty()
-                : dags.computeIfAbsent(digest, _ -> DagStore.ifStored(context, digest));
+        return dags.computeIfAbsent(digest, _ -> DagStore.ifStored(context, digest));
     }
 
     private void apply(Event event) {

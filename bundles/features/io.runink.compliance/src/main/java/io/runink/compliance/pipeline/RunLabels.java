@@ -7,44 +7,41 @@ import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.flow.Disclosure;
+import io.runink.dataset.DatasetRecords;
 import io.runink.servicekit.context.InheritedLabels;
 import io.runink.servicekit.context.ServiceContext;
-import java.util.ArrayList;
+import io.runink.servicekit.history.StoredDatasets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Labels the columns of runs, including what the pipelines of their herd declare. */
-public final class HerdLabels {
+/** Labels the columns of runs, including what the records of their datasets require. */
+public final class RunLabels {
 
     private final ServiceContext context;
     private final Copies copies;
+    private final VisiblePipelines all;
+    private final DatasetRecords records;
     private final Map<String, List<DatasetLabel>> byHerd = new HashMap<>();
     private final Map<String, ColumnLabels> byRun = new HashMap<>();
 
-    public HerdLabels(ServiceContext context, VisiblePipelines all) {
+    public RunLabels(ServiceContext context, VisiblePipelines all) {
         this.context = context;
         this.copies = all.parts().copies();
-        for (PipelineRun by : all.list()) {
-            byHerd.computeIfAbsent(by.run().herd(), _ -> new ArrayList<>())
-                    .addAll(
-                            DatasetLabel.declaredBy(
-                                    by.columns(context.plugins()),
-                                    by.datasets(context).patterns(),
-                                    by.schemes(context)));
-        }
-        for (OtherSource source : all.others()) {
-            String herd = source.by().run().herd();
-            List<DatasetLabel> known = byHerd.computeIfAbsent(herd, _ -> new ArrayList<>());
-            source.labels(context).stream()
-                    .filter(it -> !lifted(it, herd, all))
-                    .forEach(known::add);
-        }
+        this.all = all;
+        this.records = StoredDatasets.read(context);
+    }
+
+    private List<DatasetLabel> recorded(String herd) {
+        return records.in(herd)
+                .flatMap(it -> records.labels(it).stream())
+                .filter(it -> !lifted(it, herd))
+                .toList();
     }
 
     /** Returns whether the contract's latest version has the column without a mark. */
-    private static boolean lifted(DatasetLabel label, String herd, VisiblePipelines all) {
+    private boolean lifted(DatasetLabel label, String herd) {
         return all.list().reversed().stream()
                 .filter(it -> it.run().herd().equals(herd))
                 .flatMap(it -> it.declared().stream())
@@ -60,7 +57,7 @@ public final class HerdLabels {
     }
 
     private InheritedLabels inherited(PipelineRun by) {
-        List<DatasetLabel> known = byHerd.getOrDefault(by.run().herd(), List.of());
+        List<DatasetLabel> known = byHerd.computeIfAbsent(by.run().herd(), this::recorded);
         return new InheritedLabels(
                 by.columns(context.plugins()).flow(),
                 by.datasets(context),

@@ -1,0 +1,234 @@
+package io.runink.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.Masking;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Content.Column;
+import io.runink.dataset.Content.Personal;
+import io.runink.dataset.DatasetChange.Cause;
+import io.runink.dataset.DatasetWrite.Rewrite;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RecordEditorTest {
+    private static final Dataset TABLE = dataset("postgres://db:5432/shop/people");
+
+    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+
+    private static Dataset dataset(String uri) {
+        return Dataset.of("shop", uri, Schemes.RELEASED).orElseThrow();
+    }
+
+    /** Returns a content whose personal columns have a pseudonym, or are clear without a key. */
+    private static Content content(String key, String... columns) {
+        Form form =
+                key.isEmpty()
+                        ? Form.CLEAR
+                        : new Form(List.of(new Form.Mask(Masking.PSEUDONYM, key, "", "")));
+        return new Content(
+                Content.Kind.LISTED,
+                Stream.of(columns)
+                        .map(it ->
+                                new Column(
+                                        it,
+                                        "string",
+                                        Personal.YES,
+                                        false,
+                                        "",
+                                        List.of(form),
+                                        List.of()))
+                        .toList(),
+                List.of());
+    }
+
+    private DatasetWrite begin(
+            Dataset to, Content content, String day, String scope, Rewrite rewrite) {
+        DatasetWrite write =
+                new DatasetWrite(
+                        to,
+                        editor.add(content),
+                        Periods.of(day),
+                        scope,
+                        "Load",
+                        "sink",
+                        List.of(),
+                        rewrite);
+        now = now.plusSeconds(1);
+        editor.begin(write, now);
+        return write;
+    }
+
+    private void complete(DatasetWrite write) {
+        editor.complete(write, now, now, Instant.MAX);
+    }
+
+    private DatasetRecord record() {
+        return editor.records().find(TABLE.id()).orElseThrow();
+    }
+
+    private List<String> forms(String column, String day) {
+        return editor.records().content(record(), Periods.of(day)).column(column).stream()
+                .flatMap(it -> it.forms().stream())
+                .map(it -> it.strongest().map(Form.Mask::key).orElse(""))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, true,  true,  false",
+        "KEYS, true,  true,  true",
+        "ROWS, false, true,  true",
+        "ALL,  false, false, false"
+    })
+    void aRewriteRemovesOnlyWhatItOverwrites(
+            Rewrite rewrite, boolean clearEmail, boolean hasPhone, boolean residual) {
+        complete(begin(TABLE, content("", "email", "phone"), "", "", Rewrite.NONE));
+
+        DatasetWrite masked = begin(TABLE, content("k", "email"), "", "", rewrite);
+        assertThat(forms("email", "")).as("before its end").containsExactly("k", "");
+        complete(masked);
+
+        assertThat(forms("email", "").contains("")).isEqualTo(clearEmail);
+        assertThat(forms("phone", "").contains("")).isEqualTo(hasPhone);
+        assertThat(record().layers().getFirst().residual()).isEqualTo(residual);
+    }
+
+    /** Rows of the model: the day, the condition under which they were written, and their key. */
+    private record Rows(String day, String scope, String key) {}
+
+    @Test
+    void theLayersAdmitEveryStoredRow() {
+        Random random = new Random(1);
+        List<Rows> stored = new ArrayList<>();
+        for (int step = 0; step < 2000; step++) {
+            // Thirty keys exceed the number of layers.
+            Rows rows =
+                    new Rows(
+                            "2027-01-0" + (1 + random.nextInt(5)),
+                            random.nextBoolean() ? "a" : "b",
+                            random.nextInt(4) == 0 ? "" : "k" + random.nextInt(30));
+            boolean whole = random.nextInt(60) == 0;
+            Rewrite rewrite = whole || random.nextInt(3) == 0 ? Rewrite.ALL : Rewrite.NONE;
+            DatasetWrite write =
+                    begin(
+                            TABLE,
+                            content(rows.key(), "email"),
+                            whole ? "" : rows.day(),
+                            whole ? "" : rows.scope(),
+                            rewrite);
+            // The others crash during their commit.
+            boolean completes = random.nextInt(10) > 0;
+            if (completes) {
+                complete(write);
+                stored.removeIf(it ->
+                        whole
+                                || (rewrite == Rewrite.ALL
+                                        && it.day().equals(rows.day())
+                                        && it.scope().equals(rows.scope())));
+            }
+            stored.add(whole ? new Rows(rows.day(), "", rows.key()) : rows);
+
+            assertThat(record().layers()).hasSizeLessThanOrEqualTo(RecordEditor.LAYERS_MAX);
+            assertThat(stored).allMatch(it -> forms("email", it.day()).contains(it.key()));
+            if (whole && completes) {
+                assertThat(forms("email", "")).containsExactly(rows.key());
+            }
+        }
+    }
+
+    @Test
+    void rebuiltPartitionsLoseTheirEarlierForm() {
+        for (String day : List.of("2027-01-01", "2027-01-02")) {
+            complete(begin(TABLE, content("", "email"), day, "day", Rewrite.ALL));
+        }
+        complete(begin(TABLE, content("k", "email"), "2027-01-02", "day", Rewrite.ALL));
+
+        assertThat(forms("email", "2027-01-01")).containsExactly("");
+        assertThat(forms("email", "2027-01-02")).containsExactly("k");
+    }
+
+    @Test
+    void aTaskDoesNotRemoveWhatWasWrittenAfterItBegan() {
+        DatasetWrite rebuild = begin(TABLE, content("k", "email"), "", "", Rewrite.ALL);
+        Instant began = now;
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
+
+        editor.complete(rebuild, began, now.plusSeconds(1), began);
+
+        assertThat(forms("email", "")).containsExactly("k", "");
+    }
+
+    @Test
+    void furtherDatasetsOfASinkShareARecordThatLosesNoLayers() {
+        IntStream.range(0, RecordEditor.DATASETS_MAX + 20)
+                .forEach(it -> {
+                    Content content = content(it == RecordEditor.DATASETS_MAX ? "" : "k", "email");
+                    Dataset file = dataset("csv:///out/" + it + ".csv");
+                    complete(begin(file, content, "", "", Rewrite.ALL));
+                });
+
+        DatasetRecords records = editor.records();
+        assertThat(records.in("shop")).hasSize(RecordEditor.DATASETS_MAX + 1);
+        assertThat(records.overlapping(dataset("csv:///out/1000.csv"), Schemes.RELEASED))
+                .singleElement()
+                .satisfies(it -> assertThat(it.layers()).hasSize(2));
+    }
+
+    @Test
+    void oldChangesAreCombinedAndKeepTheirPeriods() {
+        for (int day = 1; day <= DatasetRecord.CHANGES_MAX + 5; day++) {
+            now = now.plusSeconds(1);
+            Periods periods = Periods.of("2027-01-%02d".formatted(day));
+            editor.change(TABLE, new DatasetChange(Cause.ERASURE, periods, now, now, "e" + day));
+            editor.change(TABLE, new DatasetChange(Cause.RUN, periods, now, now, "r" + day));
+        }
+
+        assertThat(record().changes()).hasSize(DatasetRecord.CHANGES_MAX + 1);
+        assertThat(record().latest(Cause.ERASURE, Periods.of("2027-01-01"))).isPresent();
+    }
+
+    @Test
+    void anImportCanBeRepeated() {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
+        editor.change(TABLE, new DatasetChange(Cause.ERASURE, Periods.ALL, now, now, "e"));
+        DatasetRecord before = record();
+
+        editor.merge(before);
+
+        assertThat(record()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "csv:///out/a.csv,               json:///out/a.csv,                     true,  true",
+        "postgres://db:5432/shop/people, postgres://db:5432/shop/public.people, true,  true",
+        "postgres://db:5432/shop/people, postgres://db:5432/shop/raw.people,    false, false",
+        "csv:///out/????-??-??.csv,      csv:///out/2027-01-05.csv,             false, true",
+        "csv:///out/????-??-??.csv,      csv:///out/*.csv,                      false, true",
+        "csv:///out/a.csv,               csv:///out,                            false, true",
+        "csv:///out/a.csv,               csv:///out/b.csv,                      false, false"
+    })
+    void onlyCertainSpellingsShareARecord(
+            String written, String read, boolean same, boolean overlaps) {
+        complete(begin(dataset(written), content("", "email"), "", "", Rewrite.ALL));
+
+        assertThat(editor.records().find(dataset(read).id()).isPresent()).isEqualTo(same);
+        assertThat(editor.records().overlapping(dataset(read), Schemes.RELEASED))
+                .hasSize(overlaps ? 1 : 0);
+    }
+
+    @Test
+    void discardedRowsAreNoDataset() {
+        assertThat(Dataset.of("shop", "postgres:///dev/null", Schemes.RELEASED)).isEmpty();
+    }
+}
