@@ -225,8 +225,13 @@ final class ContractImpact {
 
     private void checkReader(
             Target target, BoundPipeline reader, String uri, Contract before, Contract after) {
+        boolean inside = state.targets().stream().map(Target::after).anyMatch(reader::equals);
         for (Node.Source source : reader.readers(uri).toList()) {
             Contract expected = reader.bound().contract(source.contract());
+            if (inside && expected.referenced()) {
+                // It was compiled from the new output.
+                continue;
+            }
             List<String> subjects = new ArrayList<>(rejected(expected, after));
             subjects.removeAll(rejected(expected, before));
             if (!subjects.isEmpty() && !broken.contains(key(reader))) {

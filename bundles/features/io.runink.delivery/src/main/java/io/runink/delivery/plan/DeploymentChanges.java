@@ -94,6 +94,7 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
             if (before == null) {
                 details.add("replaces a DAG that no reachable node stores");
             } else if (target.differs()) {
+                details.addAll(references(before, target.after()));
                 details.addAll(pipeline(before, target.after()));
             }
         }
@@ -108,6 +109,44 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
             details.addAll(personalData());
         }
         return details;
+    }
+
+    /** Explains why a pipeline changes although its files may not. */
+    private static List<String> references(BoundPipeline before, BoundPipeline after) {
+        List<String> details = new ArrayList<>();
+        Dag now = after.bound();
+        for (Node.Source source : now.nodes(Node.Source.class).toList()) {
+            Contract contract = now.contract(source.contract());
+            Optional<Contract> old =
+                    before.bound().contracts().stream()
+                            .filter(it -> it.name().equals(contract.name()))
+                            .findFirst();
+            if (contract.referenced() && old.filter(it -> !it.equals(contract)).isPresent()) {
+                details.add(
+                        "source '%s' follows a change of the scenario that writes %s"
+                                .formatted(source.name(), after.uri(source)));
+                lines(stored(old.get()), stored(contract))
+                        .forEach(it -> details.add("source '" + source.name() + "', " + it));
+            }
+        }
+        return details;
+    }
+
+    /** Describes the contract of a reference, except for its columns. */
+    private static Map<String, String> stored(Contract contract) {
+        Map<String, String> settings = new TreeMap<>(contract.labels());
+        settings.put("key", String.join(", ", contract.key()));
+        contract.rules().stream()
+                .filter(it -> !it.kind().equals("type"))
+                .forEach(it ->
+                        settings.put(
+                                "rule " + it.id(),
+                                it.parameters().isEmpty()
+                                        ? it.name()
+                                        : it.parameters().values().stream()
+                                                .map(values -> String.join("|", values))
+                                                .collect(Collectors.joining(", "))));
+        return settings;
     }
 
     private List<String> manualChanges(Deployment deployed) {
