@@ -37,6 +37,7 @@ public record PartitionKey(String text) {
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(hour|day|month)([+-]\\d{1,3})?}");
 
+    private static final Pattern KEY = Pattern.compile("\\d{4}-\\d{2}(-\\d{2}(T\\d{2})?)?");
     private static final DateTimeFormatter HOUR =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT);
 
@@ -187,6 +188,17 @@ public record PartitionKey(String text) {
         }
         String distance = found.group(2);
         return first(wanted).plus(distance == null ? 0 : Integer.parseInt(distance), zone).text();
+    }
+
+    /** Returns the keys that occur in a string, such as a path. */
+    public static List<PartitionKey> within(String text) {
+        return KEY.matcher(text)
+                .results()
+                .flatMap(it ->
+                        parse(it.group())
+                                .or(() -> parse(it.group().substring(0, MONTH_CHARS)))
+                                .stream())
+                .toList();
     }
 
     /** Returns the placeholders in a string, as written. */

@@ -1,5 +1,9 @@
 package io.runink.api.deploy;
 
+import io.runink.api.dag.DagArchive;
+import io.runink.api.error.Problem;
+import io.runink.api.barn.BarnImage;
+
 import io.runink.api.access.Principal;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
@@ -138,5 +142,29 @@ public interface Deployments {
     /** Explains why a deployment waits for a lost node, as "waits for…"; empty if it does not. */
     default Optional<String> obstacle(Deployment deployment) {
         return Optional.empty();
+    }
+
+    /**
+     * The findings about a deployment's trigger that do not prevent deploying it.
+     *
+     * @param waits a sentence for each input that its triggered runs would have to wait for
+     */
+    record Review(List<Problem> warnings, List<String> waits) {}
+
+    /**
+     * Examines the triggers of checked deployments, together with those that remain.
+     *
+     * @param before the state before they are stored
+     * @param archives their DAGs that the home may lack
+     * @param removed the names of the herd's deployments that will no longer exist
+     * @return the reviews by name
+     */
+    default Map<String, Review> review(
+            BarnImage before,
+            Herd herd,
+            List<Deployment> deployments,
+            List<DagArchive> archives,
+            Set<String> removed) {
+        return Map.of();
     }
 }

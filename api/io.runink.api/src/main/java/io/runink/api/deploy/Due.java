@@ -22,8 +22,24 @@ public record Due(
      * @param moment its scheduled time
      * @param until when it expires if it is still waiting; null for never
      * @param cause the trigger event; empty for the schedule
+     * @param partition the partition that the event determined; empty for that of the time
      */
-    public record Start(Instant moment, Priority priority, @Nullable Instant until, String cause) {
+    public record Start(
+            Instant moment,
+            Priority priority,
+            @Nullable Instant until,
+            String cause,
+            String partition) {
+
+        /** Creates a run for the partition of its time. */
+        public Start(Instant moment, Priority priority, @Nullable Instant until, String cause) {
+            this(moment, priority, until, cause, "");
+        }
+
+        /** Returns {@link io.runink.api.run.QueuedRun#moment}. */
+        public String key() {
+            return partition.isEmpty() ? moment.toString() : partition;
+        }
 
         /** Creates a run triggered by the schedule. */
         public Start(Instant moment, Priority priority, @Nullable Instant until) {

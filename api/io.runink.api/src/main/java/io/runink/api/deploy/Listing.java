@@ -1,5 +1,7 @@
 package io.runink.api.deploy;
 
+import java.util.Map;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -10,12 +12,21 @@ import java.util.Objects;
  * @param text the file count with a digest of names, sizes and times; empty if there are no files
  * @param before the texts of earlier listings that were supersets of this one
  * @param unchanged how long the files have been unchanged
+ * @param files the digest of each file whose path has a partition key, by that path. The empty path
+ *     has the sum of the others' digests, if there are any
  */
-public record Listing(String text, List<String> before, Duration unchanged) {
+public record Listing(
+        String text, List<String> before, Duration unchanged, Map<String, Long> files) {
+
+    /** Creates a listing that does not identify its files. */
+    public Listing(String text, List<String> before, Duration unchanged) {
+        this(text, before, unchanged, Map.of());
+    }
 
     public Listing {
         Objects.requireNonNull(text, "text is null");
         before = List.copyOf(before);
+        files = Map.copyOf(files);
         Objects.requireNonNull(unchanged, "unchanged is null");
     }
 }

@@ -49,10 +49,18 @@ public record Moments(
      *
      * @param detail the run ID, or details of the reason
      * @param cause the trigger event; empty for the schedule
+     * @param partition the partition that the event determined; empty for that of the time
      */
-    public record Decided(Span span, Reason reason, String detail, String cause) {
+    public record Decided(Span span, Reason reason, String detail, String cause, String partition) {
+
         public Decided {
             cause = Objects.requireNonNullElse(cause, "");
+            partition = Objects.requireNonNullElse(partition, "");
+        }
+
+        /** Creates an outcome for the partitions of its times. */
+        public Decided(Span span, Reason reason, String detail, String cause) {
+            this(span, reason, detail, cause, "");
         }
     }
 
@@ -148,6 +156,22 @@ public record Moments(
                         entry.reason(),
                         entry.detail(),
                         entry.cause());
+    }
+
+    /**
+     * Returns a copy that records whether a run was created. The run of a partition that an event
+     * determined does not consume the events for the current one.
+     */
+    public Moments decided(Due.Start start, Reason reason, String detail) {
+        return reason == Reason.STARTED && start.partition().isEmpty()
+                ? started(start.moment(), detail, start.cause())
+                : decided(
+                        new Decided(
+                                Span.of(start.moment()),
+                                reason,
+                                detail,
+                                start.cause(),
+                                start.partition()));
     }
 
     private Moments decided(Decided decided) {

@@ -1,5 +1,9 @@
 package io.runink.api.deploy;
 
+import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
+import java.util.Set;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,13 +21,15 @@ import java.util.TreeMap;
  * @param calls the calls of its hook, oldest first
  * @param cause the event behind the waiting scheduled time; empty for the schedule
  * @param freshness the age of its data; tracked only if the trigger specifies a maximum age
+ * @param backlog what the events mean for partitions; null if that is empty
  */
 public record News(
         SortedMap<String, String> published,
         SortedMap<String, String> files,
         List<Call> calls,
         String cause,
-        Freshness freshness) {
+        Freshness freshness,
+        @Nullable Backlog backlog) {
 
     /** The state without events. */
     public static final News NONE =
@@ -60,25 +66,78 @@ public record News(
         calls = List.copyOf(calls);
         Objects.requireNonNull(cause, "cause is null");
         freshness = Objects.requireNonNullElse(freshness, Freshness.UNKNOWN);
+        backlog = Backlog.EMPTY.equals(backlog) ? null : backlog;
+    }
+
+    /** Creates events without a backlog. */
+    public News(
+            SortedMap<String, String> published,
+            SortedMap<String, String> files,
+            List<Call> calls,
+            String cause,
+            Freshness freshness) {
+        this(published, files, calls, cause, freshness, null);
+    }
+
+    /** Returns the backlog, which may be empty. */
+    public Backlog knownBacklog() {
+        return backlog == null ? Backlog.EMPTY : backlog;
+    }
+
+    /** Returns a copy with the given backlog. */
+    public News backlog(Backlog other) {
+        return new News(published, files, calls, cause, freshness, other);
+    }
+
+    /**
+     * Returns a copy that records the publication of one of a trigger's datasets. Once all of them
+     * have been published without a change, there is nothing to run.
+     */
+    public News published(Trigger trigger, String dataset, String run, boolean changed) {
+        Set<String> unchanged = new TreeSet<>(knownBacklog().unchanged());
+        if (changed) {
+            unchanged.remove(dataset);
+        } else if (!published.containsKey(dataset)) {
+            unchanged.add(dataset);
+        }
+        return unchanged.containsAll(trigger.datasets())
+                ? read()
+                : published(List.of(dataset), run).backlog(knownBacklog().unchanged(unchanged));
     }
 
     /** Returns a copy that records a run's publication of awaited datasets. */
     public News published(List<String> datasets, String run) {
         SortedMap<String, String> all = new TreeMap<>(published);
         datasets.forEach(it -> all.put(it, run));
-        return new News(all, files, calls, cause, freshness);
+        return new News(
+                all,
+                files,
+                calls,
+                cause,
+                freshness,
+                knownBacklog()
+                        .unchanged(
+                                knownBacklog().unchanged().stream()
+                                        .filter(it -> !datasets.contains(it))
+                                        .toList()));
     }
 
     /** Returns a copy with all dataset updates consumed. */
     public News read() {
-        return new News(new TreeMap<>(), files, calls, cause, freshness);
+        return new News(
+                new TreeMap<>(),
+                files,
+                calls,
+                cause,
+                freshness,
+                knownBacklog().unchanged(List.of()));
     }
 
     /** Returns a copy with a listing of arrived files consumed. */
     public News read(String arrival, String listing) {
         SortedMap<String, String> all = new TreeMap<>(files);
         all.put(arrival, listing);
-        return new News(published, all, calls, cause, freshness);
+        return new News(published, all, calls, cause, freshness, backlog);
     }
 
     /** Returns whether a call with this key is still recorded. */
@@ -128,17 +187,17 @@ public record News(
     }
 
     private News calls(List<Call> others) {
-        return new News(published, files, others, cause, freshness);
+        return new News(published, files, others, cause, freshness, backlog);
     }
 
     /** Returns a copy with the given cause for the waiting scheduled time. */
     public News cause(String other) {
-        return new News(published, files, calls, other, freshness);
+        return new News(published, files, calls, other, freshness, backlog);
     }
 
     /** Returns a copy with the given freshness. */
     public News freshness(Freshness other) {
-        return new News(published, files, calls, cause, other);
+        return new News(published, files, calls, cause, other, backlog);
     }
 
     /** Returns the events that remain relevant after the trigger has changed. */
@@ -152,6 +211,7 @@ public record News(
                 arrivals,
                 before.hook().equals(now.hook()) ? calls : List.of(),
                 cause,
-                freshness);
+                freshness,
+                knownBacklog().of(now));
     }
 }

@@ -15,6 +15,17 @@ public interface Partitions {
     Optional<PartitionKey> of(Deployment deployment, Instant moment);
 
     /**
+     * Returns the partition of an outcome's first time, or that of its event; empty if the
+     * deployment has no such partitions.
+     */
+    default Optional<PartitionKey> of(Deployment deployment, Moments.Decided decided) {
+        return decided.partition().isEmpty()
+                ? of(deployment, decided.span().first())
+                : PartitionKey.parse(decided.partition())
+                        .filter(deployment.rules().partition()::has);
+    }
+
+    /**
      * Returns the partitions in a range for which the deployment was due; a weekday schedule has no
      * Sundays, for example. Without a schedule, every hour, day or month is included.
      *

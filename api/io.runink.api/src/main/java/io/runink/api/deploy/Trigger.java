@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schedule {@code every day at 06:00}, {@code every 15m}, a five-field cron expression, or
  *     {@code continuously every 5s}; empty for no schedule
- * @param zone the schedule's time zone, for example {@code Europe/Berlin}
+ * @param zone the time zone of the schedule and the partitions, for example {@code Europe/Berlin}
  * @param spread the maximum delay after the scheduled time. The actual delay is derived from the
  *     deployment's name, so that deployments do not all start at midnight
  * @param datasets the URIs of datasets that other pipelines publish
@@ -150,7 +150,7 @@ public record Trigger(
         if (stale != null) {
             causes.add("before its data is older than " + age(stale));
         }
-        return String.join(", or ", causes);
+        return String.join(", or ", causes) + (clock() || zone.equals(UTC) ? "" : ", in " + zone);
     }
 
     private static String age(Duration stale) {

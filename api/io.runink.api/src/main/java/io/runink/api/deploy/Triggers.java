@@ -42,4 +42,18 @@ public interface Triggers {
      * @param files the current listing for each arrival URI; absent if it has not been listed yet
      */
     Due due(Deployed deployed, Collection<QueuedRun> open, Map<String, Listing> files, Instant now);
+
+    /**
+     * Like {@link #due(Deployed, Collection, Map, Instant)}, but events run the partitions that
+     * they concern, and wait for their inputs. This changes the {@link Backlog}, which all nodes
+     * must support.
+     */
+    default Due due(
+            Deployed deployed,
+            Collection<QueuedRun> open,
+            Map<String, Listing> files,
+            TriggerInputs inputs,
+            Instant now) {
+        return due(deployed, open, files, now);
+    }
 }

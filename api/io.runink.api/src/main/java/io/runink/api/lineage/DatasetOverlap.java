@@ -122,6 +122,32 @@ public final class DatasetOverlap {
                         .isPresent();
     }
 
+    /**
+     * Returns whether a write may change a dataset, or anything below it at any depth. Unlike
+     * {@link #exists}, it accesses no file, so it does not follow links.
+     */
+    public static boolean reaches(String written, String dataset, Schemes schemes) {
+        String part = place(written, schemes);
+        String whole = place(dataset, schemes);
+        if ((part + "/").startsWith(whole + "/")) {
+            return true;
+        }
+        if (local(written).isEmpty() || local(dataset).isEmpty()) {
+            return sameServer(written, dataset)
+                    && !written.endsWith("/")
+                    && exists(written, dataset, schemes);
+        }
+        return (part.contains("*") && new Glob(part).matches(whole))
+                || (whole.contains("?")
+                        && (new Glob(whole).matches(part)
+                                || new Glob(whole + "/**").matches(part)));
+    }
+
+    /** Several schemes can reach one server, and the format of a local file does not matter. */
+    private static String place(String uri, Schemes schemes) {
+        return identity(uri, schemes).replaceAll("^[^/]*://|/+$", "");
+    }
+
     /** Returns a string that is equal for the certain spellings of a table. */
     public static String identity(String uri, Schemes schemes) {
         return RemoteName.parse(uri, schemes)

@@ -383,6 +383,19 @@ public record RunReport(
         public Output(String name, String uri, long rows, long bytes, String sha256) {
             this(name, uri, rows, bytes, sha256, null);
         }
+
+        /**
+         * Returns whether the run changed the dataset, for triggers and states alike.
+         *
+         * @param onlyAdds whether the sink appends or writes by key. Any other changes a dataset
+         *     even if it writes no rows
+         */
+        public boolean changed(boolean onlyAdds) {
+            return !onlyAdds
+                    || (changes == null
+                            ? rows > 0
+                            : changes.inserted() + changes.updated() + changes.deleted() > 0);
+        }
     }
 
     /**

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param open its runs that have not finished
  * @param waiting the scheduled time whose run waits for the previous run
  * @param latest the outcomes of the latest scheduled times and events, oldest first
- * @param stalled why it waits for a lost node; null if it does not
+ * @param stalled why it waits for a lost node or a missing input; null if it does not
  * @param scenarios its only scenario, or all those of its workflow
  * @param deployed the source, for text output
  * @param applies the latest applies of its project, oldest first, for text output

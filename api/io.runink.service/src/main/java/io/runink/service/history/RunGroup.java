@@ -196,10 +196,7 @@ public record RunGroup(
 
     /** Returns whether a run changed the rows of an output. */
     public static boolean changesRows(RunReport.Output output) {
-        RunReport.Changes changes = output.changes();
-        return changes == null
-                ? output.rows() > 0
-                : changes.inserted() + changes.updated() + changes.deleted() > 0;
+        return output.changed(true);
     }
 
     /** Returns the time in the ID of a run, or else {@link #NEVER}. */

@@ -1,5 +1,8 @@
 package io.runink.control;
 
+import java.util.function.Function;
+import io.runink.api.dag.Dag;
+
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -29,7 +32,9 @@ import io.runink.control.error.ControlError;
 import io.runink.control.failover.Obstacles;
 import io.runink.control.node.DeploymentOwner;
 import io.runink.control.node.FolderResponder;
+import io.runink.control.partition.DeploymentInputs;
 import io.runink.control.partition.PartitionCheck;
+import io.runink.control.partition.TriggerReview;
 import io.runink.control.waiting.HookCall;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -344,5 +349,25 @@ record Deployer(
             Principal who, String herd, String hook, String key, boolean again) {
         return new HookCall(store, new CallHook(herd, hook, key, again, clock.instant()))
                 .submit(store.as(who));
+    }
+
+    @Override
+    public Map<String, Review> review(
+            BarnImage before,
+            Herd herd,
+            List<Deployment> deployments,
+            List<DagArchive> archives,
+            Set<String> removed) {
+        Function<String, Dag> dags =
+                digest ->
+                        archives.stream()
+                                .filter(it -> it.digest().equals(digest))
+                                .findFirst()
+                                .orElseGet(() -> runs.dags().apply(digest))
+                                .dag();
+        DeploymentInputs inputs =
+                new DeploymentInputs(dags, planner.plugins(), triggers.partitions());
+        return new TriggerReview(before, herd, inputs, triggers, clock.instant())
+                .of(deployments, removed);
     }
 }

@@ -76,8 +76,7 @@ record DeploymentRuns(
 
     @Override
     public Workflow workflow(Deployment deployment, Due.Start start, String id) {
-        String partition =
-                partitions.of(deployment, start.moment()).map(PartitionKey::text).orElse("");
+        String partition = partition(deployment, start);
         List<RunRequest> requests =
                 requests(deployment).stream()
                         .map(it -> it.partitioned(partition).inPlaceOf(deployment.name(), ""))
@@ -90,7 +89,7 @@ record DeploymentRuns(
                 requests,
                 HerdResolver.of(image, deployment.herd()),
                 id,
-                new Due.Start(start.moment(), priority, start.until()),
+                new Due.Start(start.moment(), priority, start.until(), "", start.partition()),
                 cause(deployment, start, image));
     }
 
@@ -118,8 +117,7 @@ record DeploymentRuns(
 
     @Override
     public EnqueueRun run(Deployment deployment, Due.Start start, String run, Instant now) {
-        String partition =
-                partitions.of(deployment, start.moment()).map(PartitionKey::text).orElse("");
+        String partition = partition(deployment, start);
         PlannedRun planned = planned(deployment, partition);
         BarnImage image = store.image();
         return new EnqueueRun(
@@ -132,7 +130,7 @@ record DeploymentRuns(
                                 1,
                                 "",
                                 deployment.name(),
-                                start.moment().toString())
+                                start.key())
                         .reaching(planner.reach(planned, image, store.node(), deployment.node()))
                         .standing(
                                 EligibleNodes.standing(
@@ -164,6 +162,12 @@ record DeploymentRuns(
                                 backfill.id())
                         .reaching(planner.reach(planned, image, store.node(), deployment.node()))
                         .standing(EligibleNodes.standing(planned, image, null)));
+    }
+
+    private String partition(Deployment deployment, Due.Start start) {
+        return start.partition().isEmpty()
+                ? partitions.of(deployment, start.moment()).map(PartitionKey::text).orElse("")
+                : start.partition();
     }
 
     private RunRequest request(Deployment deployment) {

@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import io.runink.api.barn.BarnImage;
+
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnRecord;
@@ -27,6 +29,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.run.SlicePool;
 import io.runink.control.backfill.BackfillRuns;
 import io.runink.control.files.DirectoryPoller;
+import io.runink.control.partition.DeploymentInputs;
 import io.runink.spi.isolation.Launcher;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -87,7 +90,17 @@ public final class DeploymentsComponent implements Deployments {
                     return dags.open(digest, compiler);
                 };
         DeploymentRuns made = new DeploymentRuns(runs, open, partitions, barn);
-        this.due = new DueRuns(barn, triggers, files::seen, made, clock, new SecureRandom());
+        DeploymentInputs inputs =
+                new DeploymentInputs(it -> open.apply(it).dag(), plugins, partitions);
+        this.due =
+                new DueRuns(
+                        barn,
+                        triggers,
+                        files::seen,
+                        (it, image) -> barn.alone() ? inputs.of(it, image) : Optional.empty(),
+                        made,
+                        clock,
+                        new SecureRandom());
         this.deployer = new Deployer(runs, made, triggers, barn, clock, link);
         this.loop =
                 new DispatchLoop(
@@ -183,6 +196,16 @@ public final class DeploymentsComponent implements Deployments {
     public SortedMap<String, News.Call> call(
             Principal who, String herd, String hook, String key, boolean again) {
         return deployer.call(who, herd, hook, key, again);
+    }
+
+    @Override
+    public Map<String, Review> review(
+            BarnImage before,
+            Herd herd,
+            List<Deployment> deployments,
+            List<DagArchive> archives,
+            Set<String> removed) {
+        return deployer.review(before, herd, deployments, archives, removed);
     }
 
     @Deactivate

@@ -1,5 +1,10 @@
 package io.runink.control;
 
+import java.util.function.BiFunction;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.TriggerInputs;
+import java.util.Optional;
+
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.EnqueueRun;
@@ -57,6 +62,7 @@ final class DueRuns {
     private final Barn store;
     private final Triggers triggers;
     private final Function<Set<String>, Map<String, Listing>> files;
+    private final BiFunction<Deployment, BarnImage, Optional<TriggerInputs>> inputs;
     private final Preparation preparation;
     private final InstantSource clock;
     private final RandomGenerator random;
@@ -100,17 +106,20 @@ final class DueRuns {
      * Creates the evaluator for this node's deployments.
      *
      * @param files the function that lists the current files of each arrival URI
+     * @param inputs returns those of a deployment; empty if its events cannot have a backlog
      */
     DueRuns(
             Barn store,
             Triggers triggers,
             Function<Set<String>, Map<String, Listing>> files,
+            BiFunction<Deployment, BarnImage, Optional<TriggerInputs>> inputs,
             Preparation preparation,
             InstantSource clock,
             RandomGenerator random) {
         this.store = store;
         this.triggers = triggers;
         this.files = files;
+        this.inputs = inputs;
         this.preparation = preparation;
         this.clock = clock;
         this.random = random;
@@ -149,13 +158,14 @@ final class DueRuns {
                 next = earlier(next, before.next());
                 continue;
             }
-            Due due = triggers.due(deployed, runs, seen, now);
+            Due due = due(deployed, runs, seen, image, now);
             act(deployed, due, image, now);
-            boolean waits = due.moments().waiting() != null || !due.moments().missed().isEmpty();
+            boolean waits = waits(due.moments());
             waiting |= waits;
             next = earlier(next, due.next());
             if (due.moments().equals(deployed.moments())
                     && !waits
+                    && due.moments().news().knownBacklog().reasons().isEmpty()
                     && deployed.deployment().trigger().arrivals().isEmpty()) {
                 idle.put(entry.getKey(), new Idle(deployed, runs, due.next()));
             } else {
@@ -163,6 +173,34 @@ final class DueRuns {
             }
         }
         return new Dispatcher.Rest(waiting, next);
+    }
+
+    private Due due(
+            Deployed deployed,
+            List<QueuedRun> runs,
+            Map<String, Listing> seen,
+            BarnImage image,
+            Instant now) {
+        boolean events =
+                deployed.deployment().trigger().news()
+                        || deployed.moments().news().backlog() != null;
+        return Optional.of(deployed.deployment())
+                .filter(_ -> events)
+                .flatMap(it -> inputs.apply(it, image))
+                .map(it -> triggers.due(deployed, runs, seen, it, now))
+                .orElseGet(() -> triggers.due(deployed, runs, seen, now));
+    }
+
+    /**
+     * Returns whether any change in the Barn may let a run start. One that lacks an input is
+     * evaluated again when a run completes.
+     */
+    private static boolean waits(Moments moments) {
+        Backlog backlog = moments.news().knownBacklog();
+        return (moments.waiting() != null && !backlog.reasons().containsKey(""))
+                || !moments.missed().isEmpty()
+                || !backlog.changes().isEmpty()
+                || backlog.dueKeys().anyMatch(backlog::ready);
     }
 
     private boolean manages(Deployment deployment, BarnImage image) {
@@ -223,7 +261,7 @@ final class DueRuns {
     private void start(Deployed deployed, Moments moments, Due.Start start, Instant now) {
         Deployment deployment = deployed.deployment();
         String id = RunIds.next(now, random);
-        Moments started = moments.started(start.moment(), id, start.cause());
+        Moments started = moments.decided(start, Moments.Reason.STARTED, id);
         try {
             if (deployment.workflow().isEmpty()) {
                 EnqueueRun run = preparation.run(deployment, start, id, now);
@@ -241,12 +279,11 @@ final class DueRuns {
             String problem = e.problems().getFirst().text();
             LOG.warn("deployment {} cannot start a run: {}", deployment.key(), problem);
             if (!e.problems().getFirst().code().startsWith(BARN)) {
-                Moments.Span moment = Moments.Span.of(start.moment());
+
                 submit(
                         fire(
                                 deployed,
-                                moments.skipped(
-                                        moment, Moments.Reason.REFUSED, problem, start.cause()),
+                                moments.decided(start, Moments.Reason.REFUSED, problem),
                                 null));
             }
         }
@@ -275,7 +312,7 @@ final class DueRuns {
                         .filter(it -> it.reason() == Moments.Reason.REFUSED)
                         .filter(it ->
                                 triggers.partitions()
-                                        .of(deployed.deployment(), it.span().last())
+                                        .of(deployed.deployment(), it)
                                         .filter(key ->
                                                 !deployed.complete().contains(key) && seen.add(key))
                                         .isPresent())

@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import io.runink.support.run.RunAttributes;
+
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -297,7 +299,8 @@ final class RunPlanner {
         List<Plugin> used = PluginLock.used(plan, installed);
         RunRequest locked = SettingsLock.lock(request, herd.name(), used, plugins(), image);
         List<String> lock = used.stream().map(Plugin::build).sorted().toList();
-        return new PlannedRun(locked, uris, herd, plan, lock, movable);
+        RunAttributes attributes = RunAttributes.of(locked).withAddingSinks(dag, plugins());
+        return new PlannedRun(attributes.applyTo(locked), uris, herd, plan, lock, movable);
     }
 
     /** Starts slices while the Barn opens, with the plan that the run will most likely have. */

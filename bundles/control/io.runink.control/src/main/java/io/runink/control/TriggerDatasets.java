@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import io.runink.api.dag.PartitionKey;
+
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
@@ -152,7 +154,8 @@ final class TriggerDatasets {
     /** Returns whether a trigger names a written dataset, its directory or a pattern of it. */
     static boolean names(String awaited, String written) {
         Path file = DatasetUri.file(written).map(DatasetUri::path).orElse(null);
-        Path pattern = DatasetUri.file(awaited).map(DatasetUri::path).orElse(null);
+        Path pattern =
+                DatasetUri.file(PartitionKey.pattern(awaited)).map(DatasetUri::path).orElse(null);
         return (file == null || pattern == null)
                 ? written.equals(awaited)
                 : DatasetFiles.means(pattern, file);

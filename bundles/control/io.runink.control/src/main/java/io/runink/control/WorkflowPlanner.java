@@ -95,7 +95,7 @@ record WorkflowPlanner(
         // The caller of a hook does not watch its workflow, so a failure must raise an alert.
         boolean scheduled = cause.user().isEmpty() || cause.trigger() == RunCause.Kind.HOOK;
         Instant now = scheduled ? Instant.now() : start.moment();
-        String moment = scheduled ? start.moment().toString() : "";
+        String moment = scheduled ? start.key() : "";
         List<Workflow.Member> members = new ArrayList<>();
         BarnImage image = store.image();
         for (Workflow.Member member : members(requests)) {

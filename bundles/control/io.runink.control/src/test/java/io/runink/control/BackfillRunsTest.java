@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.barn.BarnCommand;
@@ -79,7 +81,13 @@ final class BackfillRunsTest {
 
     private DueRuns live() {
         return new DueRuns(
-                barn, new TriggersComponent(), _ -> Map.of(), this::prepared, () -> now, random);
+                barn,
+                new TriggersComponent(),
+                _ -> Map.of(),
+                (_, _) -> Optional.empty(),
+                this::prepared,
+                () -> now,
+                random);
     }
 
     private BackfillRuns past() {

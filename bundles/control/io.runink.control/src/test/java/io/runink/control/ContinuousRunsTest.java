@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,6 +50,7 @@ final class ContinuousRunsTest {
                     barn,
                     new TriggersComponent(),
                     _ -> Map.of(),
+                    (_, _) -> Optional.empty(),
                     (deployment, _, run, _) -> enqueue(run, deployment.name()),
                     () -> now,
                     new Random(0));

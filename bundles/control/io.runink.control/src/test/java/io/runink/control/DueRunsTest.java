@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.barn.Barn;
@@ -247,7 +249,14 @@ final class DueRunsTest {
     }
 
     private DueRuns dueRuns(Barn barn, Random random) {
-        return new DueRuns(barn, triggers, _ -> seen, DueRunsTest::prepare, () -> now, random);
+        return new DueRuns(
+                barn,
+                triggers,
+                _ -> seen,
+                (_, _) -> Optional.empty(),
+                DueRunsTest::prepare,
+                () -> now,
+                random);
     }
 
     private static BarnCommand.EnqueueRun prepare(

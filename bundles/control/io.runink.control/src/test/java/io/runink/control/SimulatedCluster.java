@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.barn.Barn;
@@ -249,6 +251,7 @@ final class SimulatedCluster {
                 store,
                 new TriggersComponent(),
                 _ -> Map.of(),
+                (_, _) -> Optional.empty(),
                 (deployment, start, run, _) ->
                         new TestRun(run)
                                 .deployed(deployment.name())

@@ -1,5 +1,7 @@
 package io.runink.control;
 
+import java.util.Optional;
+
 import static io.runink.barn.state.testing.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -250,7 +252,15 @@ final class WorkflowsTest implements ReadyScenarios.Preparation, DueRuns.Prepara
 
     private void due(Duration later) {
         now = now.plus(later);
-        new DueRuns(barn, new TriggersComponent(), _ -> Map.of(), this, () -> now, ids).look();
+        new DueRuns(
+                        barn,
+                        new TriggersComponent(),
+                        _ -> Map.of(),
+                        (_, _) -> Optional.empty(),
+                        this,
+                        () -> now,
+                        ids)
+                .look();
     }
 
     private Deployed deployed() {

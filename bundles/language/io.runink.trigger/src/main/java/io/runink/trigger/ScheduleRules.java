@@ -1,5 +1,8 @@
 package io.runink.trigger;
 
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.TriggerInputs;
+
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Due;
@@ -35,26 +38,41 @@ final class ScheduleRules {
     private final Collection<QueuedRun> open;
     private final TriggerEventRules news;
     private final Instant now;
+    private final Deployment deployment;
+    private final @Nullable DuePartitions partitions;
 
     private ScheduleRules(
             Schedule schedule,
-            Rules rules,
+            Deployment deployment,
             Collection<QueuedRun> open,
             TriggerEventRules news,
+            @Nullable DuePartitions partitions,
             Instant now) {
         this.schedule = schedule;
-        this.rules = rules;
+        this.deployment = deployment;
+        this.rules = deployment.rules();
+        this.partitions = partitions;
         this.open = open;
         this.news = news;
         this.now = now;
     }
 
+    /**
+     * Evaluates a deployment.
+     *
+     * @param inputs null if events must neither determine partitions nor wait for inputs
+     */
     static Due due(
-            Deployed deployed,
+            Deployed stored,
             Schedule schedule,
             Collection<QueuedRun> open,
             Map<String, Listing> files,
+            @Nullable TriggerInputs inputs,
             Instant now) {
+        Deployed deployed =
+                inputs == null ? stored : PartitionEvents.received(stored, files, inputs, now);
+        DuePartitions partitions =
+                inputs == null ? null : new DuePartitions(deployed, open, inputs, now);
         Deployment deployment = deployed.deployment();
         TriggerEventRules news =
                 TriggerEventRules.of(
@@ -65,12 +83,14 @@ final class ScheduleRules {
                                 || !open.isEmpty()
                                 || deployed.moments().waiting() != null,
                         now);
-        ScheduleRules decision = new ScheduleRules(schedule, deployment.rules(), open, news, now);
+        ScheduleRules decision =
+                new ScheduleRules(schedule, deployment, open, news, partitions, now);
         if (deployed.paused()) {
             return new Due(decision.ignored(deployed.moments()), null, List.of(), news.next());
         }
         Moments moments = decision.unwanted(deployed.moments(), deployed.since());
-        return decision.next(decision.expired(decision.arrived(decision.passed(moments))));
+        Due due = decision.next(decision.expired(decision.arrived(decision.passed(moments))));
+        return partitions == null ? due : partitions.after(due, news.whole());
     }
 
     /** Consumes the trigger events of a paused deployment, so that they start no run later. */
@@ -127,10 +147,24 @@ final class ScheduleRules {
 
     /** Applies the overlap rule to a scheduled time, since an earlier run may be unfinished. */
     private Moments came(Moments moments, Instant moment, String cause) {
-        if (rules.overlap() == Overlap.SKIP && !open.isEmpty()) {
+        if (rules.overlap() == Overlap.SKIP && !rivals(moment).isEmpty()) {
             return skipped(moments, Span.of(moment), Reason.OVERLAP, earlier(), cause);
         }
         return givenUp(moments, Reason.OVERLAP, earlier()).waiting(moment, cause);
+    }
+
+    /**
+     * Returns the runs to which the overlap rule applies. A time neither yields to nor cancels the
+     * run of another partition that an event has determined.
+     */
+    private List<String> rivals(Instant moment) {
+        String partition =
+                PartitionCalendar.of(deployment).map(it -> it.at(moment).text()).orElse("");
+        return open.stream()
+                .filter(it ->
+                        it.moment().equals(partition) || PartitionKey.parse(it.moment()).isEmpty())
+                .map(QueuedRun::run)
+                .toList();
     }
 
     /** Records that the waiting scheduled time, if any, is skipped. */
@@ -167,8 +201,9 @@ final class ScheduleRules {
     private Due next(Moments moments) {
         Instant waiting = moments.waiting();
         Instant next = earlier(schedule.next(moments.until()), news.next());
-        if (waiting != null) {
-            Instant until = until(waiting);
+        Instant until = waiting == null ? null : until(waiting);
+        Instant wake = until != null && until.isBefore(next) ? until.plusNanos(1) : next;
+        if (waiting != null && (partitions == null || partitions.missing(moments).isEmpty())) {
             String cause = moments.news().cause();
             // Wait for files that are still being written. The clock starts runs regardless,
             // because files may never stop arriving.
@@ -183,13 +218,11 @@ final class ScheduleRules {
             return new Due(
                     moments,
                     null,
-                    rules.overlap() == Overlap.REPLACE
-                            ? open.stream().map(QueuedRun::run).toList()
-                            : List.of(),
-                    until != null && until.isBefore(next) ? until.plusNanos(1) : next);
+                    rules.overlap() == Overlap.REPLACE ? rivals(waiting) : List.of(),
+                    wake);
         }
         if (moments.missed().isEmpty() || !free()) {
-            return new Due(moments, null, List.of(), next);
+            return new Due(moments, null, List.of(), wake);
         }
         List<Span> missed = new ArrayList<>(moments.missed());
         Span first = missed.removeFirst();
@@ -224,6 +257,7 @@ final class ScheduleRules {
                         && last.reason() == reason
                         && last.detail().equals(detail)
                         && last.cause().equals(cause)
+                        && last.partition().isEmpty()
                         && (!cause.isEmpty()
                                 || schedule.next(last.span().last()).equals(span.first()));
         return follows

@@ -1,5 +1,8 @@
 package io.runink.trigger;
 
+import org.jspecify.annotations.Nullable;
+import io.runink.api.deploy.TriggerInputs;
+
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Due;
@@ -52,10 +55,29 @@ final class TriggerRules implements Triggers {
             Collection<QueuedRun> open,
             Map<String, Listing> files,
             Instant now) {
+        return evaluate(deployed, open, files, null, now);
+    }
+
+    @Override
+    public Due due(
+            Deployed deployed,
+            Collection<QueuedRun> open,
+            Map<String, Listing> files,
+            TriggerInputs inputs,
+            Instant now) {
+        return evaluate(deployed, open, files, inputs, now);
+    }
+
+    private static Due evaluate(
+            Deployed deployed,
+            Collection<QueuedRun> open,
+            Map<String, Listing> files,
+            @Nullable TriggerInputs inputs,
+            Instant now) {
         Deployment deployment = deployed.deployment();
         Trigger trigger = deployment.trigger();
         Schedule schedule = trigger.clock() ? schedule(deployment.key(), trigger) : Schedule.NEVER;
-        Due due = ScheduleRules.due(deployed, schedule, open, files, now);
+        Due due = ScheduleRules.due(deployed, schedule, open, files, inputs, now);
         return Instant.MAX.equals(due.next())
                 ? new Due(due.moments(), due.start(), due.replaced(), null)
                 : due;

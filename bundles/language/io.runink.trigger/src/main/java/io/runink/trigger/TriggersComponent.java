@@ -1,5 +1,7 @@
 package io.runink.trigger;
 
+import io.runink.api.deploy.TriggerInputs;
+
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Listing;
@@ -48,5 +50,15 @@ public final class TriggersComponent implements Triggers {
             Map<String, Listing> files,
             Instant now) {
         return triggers.due(deployed, open, files, now);
+    }
+
+    @Override
+    public Due due(
+            Deployed deployed,
+            Collection<QueuedRun> open,
+            Map<String, Listing> files,
+            TriggerInputs inputs,
+            Instant now) {
+        return triggers.due(deployed, open, files, inputs, now);
     }
 }

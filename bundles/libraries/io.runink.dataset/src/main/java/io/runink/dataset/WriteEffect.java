@@ -1,10 +1,10 @@
 package io.runink.dataset;
 
-import io.runink.api.dag.DatasetUri;
+import io.runink.support.run.DatasetTriggers;
+
 import io.runink.api.dag.Node;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.table.Tables;
-import java.util.List;
 
 /** The effect of a write on the rows that a dataset already has. */
 public enum WriteEffect {
@@ -20,11 +20,7 @@ public enum WriteEffect {
         if (Tables.keyed(sink)) {
             return UPSERT;
         }
-        List<String> mode = sink.options().getOrDefault("mode", List.of());
-        if (DatasetUri.parse(sink.uri())
-                .flatMap(it -> plugins.descriptor(it.scheme(), "sink"))
-                .filter(it -> it.replaces(sink.uri(), mode))
-                .isEmpty()) {
+        if (DatasetTriggers.onlyAdds(sink, plugins)) {
             return APPEND;
         }
         return Tables.replacedPart(sink).isEmpty() ? REPLACE : REPLACE_PART;

@@ -19,6 +19,7 @@ import io.runink.api.dag.Placement;
 import io.runink.api.dag.RunPolicy;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
 import io.runink.api.herd.Herd;
 import io.runink.api.notice.Notice;
@@ -99,6 +100,8 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(Backfill.class, Set.of("user")),
                     Map.entry(Bindings.class, Set.of("zone")),
                     Map.entry(News.Call.class, Set.of("user")),
+                    Map.entry(News.class, Set.of("backlog")),
+                    Map.entry(Moments.Decided.class, Set.of("partition")),
                     Map.entry(BarnRecord.HookCalled.class, Set.of("user")),
                     Map.entry(RunPolicy.class, Set.of("step")),
                     Map.entry(Principal.class, Set.of("groups")));

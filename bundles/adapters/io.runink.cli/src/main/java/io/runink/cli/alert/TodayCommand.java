@@ -49,5 +49,6 @@ public final class TodayCommand implements Callable<Integer> {
         DeploymentScreen deployments = new DeploymentScreen(session);
         deployments.printList(overview.deployments());
         overview.deployments().forEach(deployments::printFailures);
+        overview.deployments().forEach(deployments::printWaits);
     }
 }

@@ -67,7 +67,7 @@ public final class DeploymentScreen {
                             + "'.");
             return;
         }
-        if (detail.stalled() != null) {
+        if (detail.stalled() != null && nodeLost(detail)) {
             console.line("It " + PlainText.line(detail.stalled()) + ".");
         }
         if (!detail.next().isEmpty()) {
@@ -78,6 +78,11 @@ public final class DeploymentScreen {
                     "No server is running. Start one with 'runi server start', or install it as a"
                             + " service with 'runi server install'.");
         }
+    }
+
+    /** Prints what the triggered runs of a deployment wait for. */
+    public void printWaits(DeploymentDetail detail) {
+        TriggerScreen.waits(detail.deployed()).forEach(it -> console.line(PlainText.line(it)));
     }
 
     /** Prints the number of failed partitions, if there are any. */
@@ -131,6 +136,11 @@ public final class DeploymentScreen {
             }
             scenario.notes().forEach(it -> console.line("  note: " + PlainText.line(it)));
         }
+    }
+
+    private static boolean nodeLost(DeploymentDetail detail) {
+        String input = detail.deployed().moments().news().knownBacklog().reasons().get("");
+        return detail.stalled() != null && !detail.stalled().equals("waits for " + input);
     }
 
     private static String engine(Deployment deployment) {
@@ -198,7 +208,10 @@ public final class DeploymentScreen {
                             ? "paused"
                             : next(each)
                                     .findFirst()
-                                    .orElse(each.stalled() == null ? "-" : "node lost"),
+                                    .orElse(
+                                            nodeLost(each)
+                                                    ? "node lost"
+                                                    : each.stalled() == null ? "-" : "waits"),
                     latest.isEmpty() ? "-" : outcome(latest.getLast()));
         }
         table.print(console.out(), "");
@@ -242,13 +255,14 @@ public final class DeploymentScreen {
     public void print(DeploymentDetail detail) {
         printNext(detail);
         printFailures(detail);
+        printWaits(detail);
         Deployed deployed = detail.deployed();
         Deployment deployment = deployed.deployment();
         Moments moments = deployed.moments();
         ZoneId zone = ZoneId.of(deployment.trigger().zone());
         String open = String.join(", ", detail.open());
         Instant waiting = moments.waiting();
-        if (waiting != null) {
+        if (waiting != null && !moments.news().knownBacklog().reasons().containsKey("")) {
             console.line(
                     "The run scheduled for "
                             + text(waiting.atZone(zone))
@@ -291,6 +305,9 @@ public final class DeploymentScreen {
                     "  "
                             + text(decided.span(), zone)
                             + (cause.isEmpty() ? "" : ", " + cause)
+                            + (decided.partition().isEmpty()
+                                    ? ""
+                                    : " (partition " + decided.partition() + ")")
                             + ": "
                             + outcome(decided));
         }

@@ -1,5 +1,9 @@
 package io.runink.cli.deploy;
 
+import java.util.stream.Collectors;
+import io.runink.api.deploy.PartitionSet;
+import io.runink.api.deploy.Backlog;
+
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.News;
 import io.runink.api.deploy.Trigger;
@@ -11,6 +15,8 @@ import java.util.Locale;
 /** Renders the event triggers of a deployment, and their state, as text. */
 final class TriggerScreen {
 
+    private static final int RANGES_MAX = 5;
+
     private TriggerScreen() {}
 
     static List<String> lines(Deployed deployed) {
@@ -19,6 +25,15 @@ final class TriggerScreen {
         List<String> lines = new ArrayList<>();
         for (String dataset : trigger.datasets()) {
             String run = news.published().get(dataset);
+            PartitionSet partitions = news.knownBacklog().published().get(dataset);
+            if (partitions != null) {
+                lines.add(
+                        "Waits for the other datasets, since "
+                                + dataset
+                                + " has "
+                                + text(partitions));
+                continue;
+            }
             lines.add(
                     "Waits for "
                             + dataset
@@ -54,6 +69,47 @@ final class TriggerScreen {
                                     ? ": no run has completed yet"
                                     : ": data as of " + read));
         }
+        Backlog backlog = news.knownBacklog();
+        backlog.due()
+                .forEach((cause, keys) -> lines.add("Due because " + cause + ": " + text(keys)));
+        if (!backlog.changes().isEmpty()) {
+            lines.add(
+                    "Writes whose partitions a server has yet to run: " + backlog.changes().size());
+        }
         return lines;
+    }
+
+    /** Returns a line for each of the first triggered runs that cannot start. */
+    static List<String> waits(Deployed deployed) {
+        Backlog backlog = deployed.moments().news().knownBacklog();
+        String name = deployed.deployment().name();
+        List<String> lines = new ArrayList<>();
+        backlog.reasons()
+                .forEach((partition, reason) ->
+                        lines.add(
+                                "%s of %s waits for %s."
+                                        .formatted(
+                                                partition.isEmpty()
+                                                        ? "The triggered run"
+                                                        : "Partition " + partition,
+                                                name,
+                                                reason)));
+        long others = backlog.blocked().size() - backlog.reasons().tailMap("0").size();
+        if (others > 0) {
+            lines.add("Further partitions of %s that wait: %d.".formatted(name, others));
+        }
+        return lines;
+    }
+
+    private static String text(PartitionSet keys) {
+        return keys.ranges().entrySet().stream()
+                .limit(RANGES_MAX)
+                .map(it ->
+                        it.getKey().equals(it.getValue())
+                                ? it.getKey()
+                                : it.getKey() + " to " + it.getValue())
+                .collect(
+                        Collectors.joining(
+                                ", ", "", keys.ranges().size() > RANGES_MAX ? " and more" : ""));
     }
 }

@@ -124,7 +124,9 @@ final class Alerts {
      * Returns the records for an alert, or none if it or a later one of its kind already exists.
      */
     static List<BarnRecord> raised(Notice notice, BarnImage image) {
-        return raised(notice, Rows.NONE, image);
+        // Good news needs no acknowledgment.
+        return raised(
+                notice.kind() == Kind.RECOVERED ? notice.acknowledge() : notice, Rows.NONE, image);
     }
 
     /** Returns the records for an alert, given its run's row counts if it reports rejected rows. */

@@ -343,8 +343,7 @@ final class RunAlerts {
                                 it,
                                 "",
                                 it.text(),
-                                AlertResolution.partition(
-                                        known.deployment(), latest.getLast().span().last()),
+                                AlertResolution.partition(known.deployment(), latest.getLast()),
                                 image));
     }
 }

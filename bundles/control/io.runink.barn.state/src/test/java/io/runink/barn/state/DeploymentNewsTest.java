@@ -18,7 +18,7 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.Schemes;
-import io.runink.barn.state.output.OtherSpellings;
+import io.runink.barn.state.output.DatasetEvents;
 import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
 import io.runink.support.run.DatasetTriggers;
@@ -108,7 +108,7 @@ final class DeploymentNewsTest {
         BarnRecord ended =
                 new BarnRecord.RunEnded("r1", RunStatus.COMPLETED, Objects.requireNonNull(report));
         assertThat(
-                        new OtherSpellings(declared, (on, it) -> Replay.replay(on, 1, it))
+                        new DatasetEvents(declared, (on, it) -> Replay.replay(on, 1, it), true)
                                 .fired(List.of(ended), barn.image()))
                 .hasExactlyElementsOfTypes(
                         BarnRecord.RunEnded.class, BarnRecord.MomentsDecided.class);

@@ -39,7 +39,11 @@ public enum ControlError implements ErrorCode.Declared {
     FILES_ELSEWHERE("RNK-CONTROL-041", ErrorType.RESOURCES, ExitStatus.REFUSED),
     RESERVED_DIRECTORY("RNK-CONTROL-042", ErrorType.USER, ExitStatus.BAD_INPUT),
     SETTING_INVALID("RNK-CONTROL-043", ErrorType.USER, ExitStatus.BAD_INPUT),
-    NOT_CONTINUOUS("RNK-CONTROL-045", ErrorType.USER, ExitStatus.BAD_INPUT);
+    NOT_CONTINUOUS("RNK-CONTROL-045", ErrorType.USER, ExitStatus.BAD_INPUT),
+    UNDETERMINED_PARTITION("RNK-CONTROL-046", ErrorType.USER, ExitStatus.BAD_INPUT),
+    ZONES_DIFFER("RNK-CONTROL-047", ErrorType.USER, ExitStatus.BAD_INPUT),
+    NOT_PRODUCED("RNK-CONTROL-048", ErrorType.USER, ExitStatus.BAD_INPUT),
+    PARTITION_SKIPPED("RNK-CONTROL-049", ErrorType.USER, ExitStatus.BAD_INPUT);
 
     private final Declaration declaration;
 

@@ -1,5 +1,7 @@
 package io.runink.control.files;
 
+import io.runink.api.dag.PartitionKey;
+
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.deploy.Listing;
 import java.io.IOException;
@@ -50,7 +52,8 @@ public final class DirectoryPoller implements AutoCloseable {
         for (String uri : uris) {
             FileArrivals files = watched.get(uri);
             if (files == null) {
-                DatasetUri.file(uri).ifPresent(it -> start(uri, new FileArrivals(it.path())));
+                DatasetUri.file(PartitionKey.pattern(uri))
+                        .ifPresent(it -> start(uri, new FileArrivals(it.path())));
             } else {
                 seen.put(uri, files.listing(System.nanoTime()));
             }

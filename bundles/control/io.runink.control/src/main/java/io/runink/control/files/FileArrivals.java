@@ -1,5 +1,9 @@
 package io.runink.control.files;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.runink.api.dag.PartitionKey;
+
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.deploy.Listing;
 import io.runink.support.Sha256;
@@ -29,10 +33,11 @@ final class FileArrivals {
     private static final int BEFORE_MAX = 20;
 
     private final Path path;
-    private volatile Seen seen = new Seen("", List.of(), 0, new long[0]);
+    private volatile Seen seen = new Seen("", List.of(), 0, new long[0], Map.of());
 
     /** The result of a scan, the time since it is unchanged, and the sorted file hashes. */
-    private record Seen(String text, List<String> before, long since, long[] files) {}
+    private record Seen(
+            String text, List<String> before, long since, long[] files, Map<String, Long> named) {}
 
     FileArrivals(Path path) {
         this.path = path;
@@ -41,7 +46,7 @@ final class FileArrivals {
     /** Returns the result of the last scan. */
     Listing listing(long now) {
         Seen last = seen;
-        return new Listing(last.text, last.before, Duration.ofNanos(now - last.since));
+        return new Listing(last.text, last.before, Duration.ofNanos(now - last.since), last.named);
     }
 
     /** Scans the files and returns whether anything has changed. */
@@ -61,7 +66,7 @@ final class FileArrivals {
                                 .limit(BEFORE_MAX)
                                 .toList()
                         : List.of();
-        seen = new Seen(text, before, now, files);
+        seen = new Seen(text, before, now, files, hashes.named());
         return true;
     }
 
@@ -74,6 +79,7 @@ final class FileArrivals {
 
         private final MessageDigest digest;
         private long[] files = new long[16];
+        private final Map<String, Long> named = new HashMap<>();
         private long count;
         private long sum;
 
@@ -90,6 +96,9 @@ final class FileArrivals {
                             .flip());
             long hash = ByteBuffer.wrap(digest.digest()).getLong();
             sum += hash;
+            String name = file.toString();
+            boolean keyed = named.size() < REMEMBERED_MAX && !PartitionKey.within(name).isEmpty();
+            named.merge(keyed ? name : "", hash, Long::sum);
             if (count < REMEMBERED_MAX) {
                 if (count == files.length) {
                     files = Arrays.copyOf(files, files.length * 2);
@@ -103,6 +112,11 @@ final class FileArrivals {
             return count == 0
                     ? ""
                     : count + (count == 1 ? " file, " : " files, ") + "%016x".formatted(sum);
+        }
+
+        /** An incomplete selection would depend on the order of the scan. */
+        Map<String, Long> named() {
+            return named.size() < REMEMBERED_MAX ? Map.copyOf(named) : Map.of("", sum);
         }
 
         long[] sorted() {

@@ -1,5 +1,12 @@
 package io.runink.control.partition;
 
+import java.util.HashMap;
+import io.runink.support.partition.Window;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+
 import java.util.function.Supplier;
 import io.runink.api.barn.Barn;
 import java.util.function.UnaryOperator;
@@ -80,8 +87,10 @@ public final class PartitionFiller {
     private static RunRequest filled(RunRequest request, PartitionKey partition) {
         DagArchive archive = request.archive().filled(partition, request.zone());
         UnaryOperator<String> fill = it -> partition.fill(it, request.zone());
-        return request.filled(
-                archive, filled(request.inputs(), fill), filled(request.outputs(), fill));
+        return RunAttributes.of(request)
+                .withHours(hours(request, partition))
+                .applyTo(request)
+                .filled(archive, filled(request.inputs(), fill), filled(request.outputs(), fill));
     }
 
     private static Map<String, String> filled(
@@ -89,5 +98,31 @@ public final class PartitionFiller {
         Map<String, String> filled = new TreeMap<>(uris);
         filled.replaceAll((_, uri) -> fill.apply(uri));
         return filled;
+    }
+
+    /** Returns the hours of the sinks and the task that write others than the partition's own. */
+    private static Map<String, TimeWindow> hours(RunRequest request, PartitionKey partition) {
+        Dag dag = request.archive().dag();
+        Map<String, Window> windows = new HashMap<>();
+        dag.nodes(Node.Sink.class)
+                .forEach(it ->
+                        windows.put(
+                                it.name(),
+                                Window.written(
+                                        dag,
+                                        it,
+                                        request.outputs().getOrDefault(it.name(), it.uri()))));
+        TaskNode.of(dag)
+                .ifPresent(it ->
+                        windows.put(
+                                it.node(),
+                                Window.written(
+                                        dag,
+                                        it.source(),
+                                        String.join(" ", it.values(TaskNode.WRITES)))));
+        Map<String, TimeWindow> hours = new HashMap<>();
+        windows.forEach((node, window) -> hours.put(node, window.of(partition, request.zone())));
+        hours.values().removeIf(TimeWindow.of(partition, request.zone())::equals);
+        return hours;
     }
 }

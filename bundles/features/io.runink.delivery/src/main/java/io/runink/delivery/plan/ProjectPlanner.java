@@ -1,5 +1,7 @@
 package io.runink.delivery.plan;
 
+import java.util.Collection;
+
 import io.runink.api.access.Action;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
@@ -77,6 +79,7 @@ public final class ProjectPlanner {
                                 .compare(admitted && preview != null));
             }
         }
+        reviewTriggers(previews.values(), details);
         int unchanged = addChanges(details);
         checkIdentity();
         checkRedirected(propose);
@@ -98,6 +101,34 @@ public final class ProjectPlanner {
                 bundle.manual(),
                 findings.list(),
                 data);
+    }
+
+    /** Waiting for an input is a detail of a change, and does not make a deployment differ. */
+    private void reviewTriggers(
+            Collection<Deployments.Preview> previews, Map<String, List<String>> details) {
+        Map<String, Deployments.Review> reviews =
+                state.services()
+                        .deployments()
+                        .get()
+                        .review(
+                                state.image(),
+                                state.herd(),
+                                previews.stream()
+                                        .map(Deployments.Preview::deployment)
+                                        .distinct()
+                                        .toList(),
+                                state.targets().stream().map(it -> it.after().archive()).toList(),
+                                state.dropped());
+        for (Target target : firstTargets()) {
+            Deployments.Review review = reviews.get(target.name());
+            List<String> lines = details.getOrDefault(target.name(), List.of());
+            if (review != null) {
+                review.warnings().forEach(it -> findings.warning(target.member().file(), it));
+                if (!lines.isEmpty()) {
+                    lines.addAll(review.waits());
+                }
+            }
+        }
     }
 
     /** Adds a change for each deployment with details, and returns the number of the others. */

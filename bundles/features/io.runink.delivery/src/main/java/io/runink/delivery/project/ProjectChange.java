@@ -93,6 +93,15 @@ record ProjectChange(
 
     /** Makes the remaining checks, and submits the only command that changes deployments. */
     ApplyResult submit(Content content) {
+        planning.deployments()
+                .get()
+                .review(image, herd, content.deployments(), List.of(), content.removed())
+                .forEach((name, review) -> {
+                    if (content.deployments().stream()
+                            .anyMatch(it -> it.name().equals(name) && !it.equals(stored(name)))) {
+                        context.caller().listener().warn(review.warnings());
+                    }
+                });
         List<Deployment> all = new ArrayList<>(content.deployments());
         new DatasetSubscriptions(context, planning.lineage())
                 .require(

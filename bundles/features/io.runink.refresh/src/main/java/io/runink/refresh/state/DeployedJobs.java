@@ -1,5 +1,18 @@
 package io.runink.refresh.state;
 
+import io.runink.api.deploy.Partition;
+import java.util.function.Function;
+import java.util.Optional;
+import io.runink.api.dag.TaskNode;
+import java.time.Instant;
+import io.runink.support.partition.Producers;
+import java.util.Set;
+import io.runink.support.partition.AvailablePartitions;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.Node;
+import io.runink.servicekit.history.WriteEffect;
+
 import java.time.ZoneId;
 
 import io.runink.api.barn.Automation;
@@ -40,20 +53,58 @@ record DeployedJobs(
         Map<String, List<RunGroup>> byPartition =
                 runs.stream().collect(Collectors.groupingBy(it -> it.definition().partition()));
         List<Job> jobs = new ArrayList<>();
-        ExpectedPartitions expected = new ExpectedPartitions(deployed, triggers.partitions());
+        ExpectedPartitions expected = new ExpectedPartitions(deployed, triggers, appends());
         List<RunGroup> begun = new ArrayList<>(runs);
         unfinished.stream()
                 .filter(it ->
                         Deployment.key(it.herd(), it.deployment())
                                 .equals(deployed.deployment().key()))
                 .forEach(it -> begun.add(RunGroup.empty(it)));
-        for (String partition : expected.of(begun, state.backfills().values())) {
+        for (String partition : expected.of(begun, state.backfills().values(), available())) {
             for (Deployment member : deployed.deployment().members()) {
                 jobs.addAll(
                         jobs(member, partition, byPartition.getOrDefault(partition, List.of())));
             }
         }
         return jobs;
+    }
+
+    private boolean appends() {
+        return deployed.deployment().rules().partition() != Partition.NONE
+                && deployed.deployment().members().stream()
+                        .flatMap(it -> footprints.deployedDag(context, it.dagDigest()).stream())
+                        .anyMatch(dag ->
+                                TaskNode.of(dag).isPresent()
+                                        || dag.nodes(Node.Sink.class)
+                                                .anyMatch(it ->
+                                                        WriteEffect.of(it, context.plugins())
+                                                                == WriteEffect.APPEND));
+    }
+
+    /** Returns the partitions whose triggering inputs exist. */
+    private Set<PartitionKey> available() {
+        Deployment own = deployed.deployment();
+        if (own.rules().partition() == Partition.NONE || !own.trigger().news()) {
+            return Set.of();
+        }
+        BarnImage image = context.platformBarn().image();
+        Function<Deployment, Optional<DeploymentDatasets>> datasets =
+                it -> footprints.datasets(context, it, image.herds().get(it.herd()));
+        return datasets.apply(own)
+                .map(it ->
+                        new AvailablePartitions(
+                                        deployed,
+                                        it,
+                                        new Producers(
+                                                it,
+                                                state.deployments().values(),
+                                                datasets,
+                                                image,
+                                                triggers.partitions()),
+                                        context.kernel().server(),
+                                        ExpectedPartitions.PARTITIONS_MAX)
+                                .until(Instant.now()))
+                .orElse(Set.of());
     }
 
     private List<Job> jobs(Deployment member, String partition, List<RunGroup> runs) {

@@ -1,10 +1,15 @@
 package io.runink.refresh.state;
 
+import io.runink.api.deploy.Triggers;
+import java.util.stream.Stream;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.Backlog;
+
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Partition;
-import io.runink.api.deploy.Partitions;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
@@ -15,17 +20,33 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Lists the partitions that a deployment should have built. Has no side effects. */
-record ExpectedPartitions(Deployed deployed, Partitions calendar) {
+/**
+ * Lists the partitions that a deployment should have built. Has no side effects.
+ *
+ * @param appends whether repeating a part of a partition would duplicate rows
+ */
+record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean appends) {
     /** Five years of days, or eleven weeks of hours. Older partitions have no state. */
-    private static final int PARTITIONS_MAX = 2_000;
+    static final int PARTITIONS_MAX = 2_000;
 
-    /** Returns the partitions in order, or only the empty string if the deployment has none. */
-    List<String> of(List<RunGroup> runs, Collection<Backfill> backfills) {
+    /**
+     * Returns the partitions in order, or only the empty string if the deployment has none.
+     *
+     * @param available those whose triggering inputs exist
+     */
+    List<String> of(
+            List<RunGroup> runs,
+            Collection<Backfill> backfills,
+            Collection<PartitionKey> available) {
         if (deployed.deployment().rules().partition() == Partition.NONE) {
             return List.of("");
         }
         NavigableSet<PartitionKey> keys = due(runs);
+        Backlog backlog = deployed.moments().news().knownBacklog();
+        Stream.concat(available.stream(), backlog.dueKeys())
+                .filter(deployed.deployment().rules().partition()::has)
+                .filter(it -> !backlog.blocked().contains(it))
+                .forEach(keys::add);
         // Runs with another unit have processed the earlier times. Repeating those could duplicate
         // rows.
         runs.stream()
@@ -33,7 +54,8 @@ record ExpectedPartitions(Deployed deployed, Partitions calendar) {
                 .flatMap(RunGroup::runs)
                 .map(EndedRun::from)
                 .max(Comparator.naturalOrder())
-                .ifPresent(it -> keys.headSet(at(it), true).clear());
+                .ifPresent(it ->
+                        keys.headSet(at(it), appends || !partlyProcessed(at(it), runs)).clear());
         runs.forEach(it -> key(it).ifPresent(keys::add));
         deployed.complete().keys().forEach(keys::add);
         backfills.stream()
@@ -52,25 +74,65 @@ record ExpectedPartitions(Deployed deployed, Partitions calendar) {
      * the first. A new schedule therefore cannot hide a gap.
      */
     private NavigableSet<PartitionKey> due(List<RunGroup> runs) {
-        NavigableSet<PartitionKey> keys = new TreeSet<>(Comparator.comparing(PartitionKey::text));
-        deployed.moments().latest().forEach(it -> keys.add(at(it.span().first())));
-        runs.stream().filter(RunGroup::scheduled).forEach(it -> key(it).ifPresent(keys::add));
+        NavigableSet<PartitionKey> scheduled =
+                new TreeSet<>(Comparator.comparing(PartitionKey::text));
+        runs.stream().filter(RunGroup::scheduled).forEach(it -> key(it).ifPresent(scheduled::add));
+        List<Moments.Decided> latest = deployed.moments().latest();
+        latest.stream()
+                .filter(it -> it.partition().isEmpty())
+                .forEach(it -> scheduled.add(at(it.span().first())));
+        // An event for an old partition says nothing about those after it.
+        NavigableSet<PartitionKey> keys = new TreeSet<>(scheduled);
+        latest.forEach(
+                it -> triggers.partitions().of(deployed.deployment(), it).ifPresent(keys::add));
         if (!deployed.deployment().trigger().schedule().isEmpty()) {
             Instant until = deployed.moments().until();
-            PartitionKey first = keys.isEmpty() ? at(deployed.since()).plus(1) : keys.getFirst();
+            PartitionKey first =
+                    Stream.concat(
+                                    Stream.of(
+                                            scheduled.isEmpty()
+                                                    ? at(deployed.since()).plus(1)
+                                                    : scheduled.getFirst()),
+                                    owed())
+                            .min(Comparator.comparing(PartitionKey::text))
+                            .orElseThrow();
             PartitionKey limit = at(until).plus(-PARTITIONS_MAX);
             keys.addAll(
-                    calendar.between(
-                            deployed.deployment(),
-                            first.start().isBefore(limit.start()) ? limit : first,
-                            at(until),
-                            until));
+                    triggers.partitions()
+                            .between(
+                                    deployed.deployment(),
+                                    first.start().isBefore(limit.start()) ? limit : first,
+                                    at(until),
+                                    until));
         }
         return keys;
     }
 
+    /** Returns the first partition of each schedule that was replaced before it had run any. */
+    private Stream<PartitionKey> owed() {
+        Deployment deployment = deployed.deployment();
+        return deployed.moments().news().knownBacklog().schedules().stream()
+                .flatMap(
+                        it -> triggers.next(deployment.key(), it.trigger(), it.until(), 1).stream())
+                .map(it ->
+                        PartitionKey.of(
+                                deployment.rules().partition().unit(), it.toLocalDateTime()));
+    }
+
+    /** Returns whether runs of a shorter unit have stopped before the end of a partition. */
+    private static boolean partlyProcessed(PartitionKey partition, List<RunGroup> runs) {
+        return runs.stream()
+                .flatMap(it -> PartitionKey.parse(it.definition().partition()).stream())
+                .filter(it ->
+                        it.unit().compareTo(partition.unit()) < 0
+                                && it.first(partition.unit()).equals(partition))
+                .max(Comparator.comparing(PartitionKey::text))
+                .filter(it -> !it.equals(partition.last(it.unit())))
+                .isPresent();
+    }
+
     private PartitionKey at(Instant time) {
-        return calendar.of(deployed.deployment(), time).orElseThrow();
+        return triggers.partitions().of(deployed.deployment(), time).orElseThrow();
     }
 
     private Optional<PartitionKey> key(RunGroup runs) {

@@ -1,5 +1,12 @@
 package io.runink.refresh.state;
 
+import java.util.function.Function;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.error.RuninkException;
+import io.runink.support.partition.DeploymentDatasets;
+import org.jspecify.annotations.Nullable;
+import io.runink.api.herd.Herd;
+
 import io.runink.api.dag.Dag;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DagStore;
@@ -17,6 +24,7 @@ final class Footprints {
     private Map<RunDefinition, Footprint> previous = Map.of();
     private Map<RunDefinition, Footprint> used = new HashMap<>();
     private final Set<String> deployed = new HashSet<>();
+    private final Map<String, Optional<DeploymentDatasets>> datasets = new HashMap<>();
 
     /** Returns a deployed DAG, which remains cached; empty if this node cannot read it. */
     Optional<Dag> deployedDag(ServiceContext context, String digest) {
@@ -55,6 +63,32 @@ final class Footprints {
         return found;
     }
 
+    /** Returns the datasets of all partitions of a deployment; empty if it cannot run. */
+    Optional<DeploymentDatasets> datasets(
+            ServiceContext context, Deployment deployment, @Nullable Herd herd) {
+        return datasets.computeIfAbsent(
+                deployment.key(),
+                _ -> {
+                    Function<String, Optional<Dag>> stored = it -> deployedDag(context, it);
+                    if (herd == null
+                            || deployment.members().stream()
+                                    .anyMatch(it -> stored.apply(it.dagDigest()).isEmpty())) {
+                        return Optional.empty();
+                    }
+                    try {
+                        return Optional.of(
+                                DeploymentDatasets.of(
+                                        deployment,
+                                        stored.andThen(Optional::orElseThrow),
+                                        herd,
+                                        context.plugins()));
+                    } catch (RuninkException e) {
+                        // Its own jobs report the problem.
+                        return Optional.empty();
+                    }
+                });
+    }
+
     /** Removes what was not used since the last call. */
     void sweep() {
         previous = used;
@@ -62,5 +96,6 @@ final class Footprints {
         dags.keySet().retainAll(deployed);
         routes.keySet().retainAll(deployed);
         deployed.clear();
+        datasets.clear();
     }
 }

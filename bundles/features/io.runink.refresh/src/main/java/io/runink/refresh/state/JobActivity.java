@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import io.runink.api.deploy.News;
+import io.runink.api.deploy.Backlog;
+
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
@@ -126,7 +129,10 @@ final class JobActivity {
         moments.latest().stream()
                 .filter(it ->
                         it.reason() == Moments.Reason.REFUSED
-                                && key.apply(it.span().last()).equals(partition))
+                                && calendar.of(deployed.deployment(), it)
+                                        .map(PartitionKey::text)
+                                        .orElse("")
+                                        .equals(partition))
                 .forEach(it -> refused(job, it.span().last(), it.detail()));
         List<Backfill> backfills =
                 image.automation().backfills().values().stream()
@@ -136,9 +142,7 @@ final class JobActivity {
         if (deployed.paused() || job.activity != Job.Activity.IDLE) {
             return;
         }
-        List<String> awaited = deployed.deployment().trigger().datasets();
-        boolean triggered =
-                !awaited.isEmpty() && moments.news().published().keySet().containsAll(awaited);
+        boolean triggered = triggered(deployed, partition, key.apply(Instant.now()));
         if (!server) {
             // The next server runs it in any case, which would repeat the effects of a run now.
             job.activity =
@@ -151,7 +155,9 @@ final class JobActivity {
         boolean due =
                 triggered
                         || moments.news().calls().stream().anyMatch(it -> !it.taken())
-                        || (waiting != null && key.apply(waiting).equals(partition))
+                        || (waiting != null
+                                && !moments.news().knownBacklog().reasons().containsKey("")
+                                && key.apply(waiting).equals(partition))
                         || moments.missed().stream()
                                 .anyMatch(it ->
                                         between(
@@ -176,6 +182,21 @@ final class JobActivity {
                             .anyMatch(it -> of(it) == Job.Activity.NEEDS_USER);
             job.activity = stuck ? Job.Activity.NEEDS_USER : Job.Activity.RUNNING;
         }
+    }
+
+    /**
+     * Returns whether events start a run of a partition as soon as a server can. One that waits for
+     * an input is left to a refresh.
+     */
+    private static boolean triggered(Deployed deployed, String partition, String current) {
+        News news = deployed.moments().news();
+        Backlog backlog = news.knownBacklog();
+        List<String> awaited = deployed.deployment().trigger().datasets();
+        return (partition.equals(current)
+                        && !awaited.isEmpty()
+                        && news.published().keySet().containsAll(awaited))
+                || !backlog.changes().isEmpty()
+                || PartitionKey.parse(partition).filter(backlog::ready).isPresent();
     }
 
     /** A backfill records the partitions for which it could not create a run or a workflow. */

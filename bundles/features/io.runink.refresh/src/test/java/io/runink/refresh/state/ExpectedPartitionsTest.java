@@ -31,11 +31,12 @@ final class ExpectedPartitionsTest {
                             false,
                             FIRST,
                             Moments.after(FIRST).started(FIRST, "r1").until(CHANGED)),
-                    new TriggersComponent().partitions());
+                    new TriggersComponent(),
+                    false);
 
     @Test
     void aPartitionThatANewScheduleSkippedIsExpected() {
-        assertThat(expected.of(List.of(), List.of()))
+        assertThat(expected.of(List.of(), List.of(), List.of()))
                 .containsExactly("2027-03-01", "2027-03-02", "2027-03-03");
     }
 
@@ -65,6 +66,6 @@ final class ExpectedPartitionsTest {
                         Timeline.EMPTY,
                         IrregularReads.NONE,
                         true);
-        assertThat(expected.of(List.of(runs), List.of())).containsExactly("2027-03-03");
+        assertThat(expected.of(List.of(runs), List.of(), List.of())).containsExactly("2027-03-03");
     }
 }

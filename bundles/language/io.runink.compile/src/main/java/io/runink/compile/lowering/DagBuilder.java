@@ -1,11 +1,14 @@
 package io.runink.compile.lowering;
 
+import io.runink.support.partition.DeploymentDatasets;
+
 import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
 import io.runink.api.dag.Authority;
 import io.runink.api.dag.Dag;
+import io.runink.compile.scenario.TriggerTags;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
@@ -296,6 +299,8 @@ public final class DagBuilder {
         }
         // Only the compiler may set these labels, so ignore any values from the scenario.
         labels.keySet().removeIf(it -> it.startsWith(Schemes.LABEL));
+        labels.put(DeploymentDatasets.COMPLETE, TriggerTags.complete(scenario));
+        labels.remove(DeploymentDatasets.COMPLETE, "");
         labels.remove(Dag.PERSONAL_IN_CLEAR);
         if (contracts.stream().flatMap(it -> it.fields().stream()).anyMatch(Field::sensitive)) {
             labels.put(

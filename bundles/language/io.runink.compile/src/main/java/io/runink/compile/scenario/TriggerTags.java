@@ -1,5 +1,8 @@
 package io.runink.compile.scenario;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+
 import io.runink.api.dag.Node;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
@@ -76,12 +79,65 @@ public final class TriggerTags {
         List<Tag> news = scenario.tags("on").toList();
         for (Tag tag : news) {
             all = with(all, tag);
+            checkComplete(tag);
         }
+        all = zoned(all, news, !schedules.isEmpty());
         if (all.equals(NOTHING) || problems.errors().size() > before) {
             return null;
         }
         Tag first = schedules.isEmpty() ? news.getFirst() : schedules.getFirst();
         return problems.take(triggers.check(all), first.place()).orElse(null);
+    }
+
+    /** Returns the positions of the datasets with {@code complete=true} among all awaited ones. */
+    public static String complete(Scenario scenario) {
+        List<Boolean> all =
+                scenario.tags("on")
+                        .flatMap(tag -> tag.texts("dataset").stream().map(_ -> isComplete(tag)))
+                        .toList();
+        return IntStream.range(0, all.size())
+                .filter(all::get)
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining(","));
+    }
+
+    private static boolean isComplete(Tag tag) {
+        return tag.argument("complete")
+                .filter(it -> it.value().equals(new Tag.Value.Bool(true)))
+                .isPresent();
+    }
+
+    private void checkComplete(Tag tag) {
+        tag.argument("complete")
+                .filter(it ->
+                        tag.texts("dataset").isEmpty() || !(it.value() instanceof Tag.Value.Bool))
+                .ifPresent(it ->
+                        wrong(
+                                it.place(),
+                                "'complete' of '@on' must be true or false, and requires 'dataset'",
+                                "write @on(dataset=\"json://out/hits/\", complete=true)"));
+    }
+
+    /** Returns the trigger in the zone of its {@code @on} tags. A deployment has only one zone. */
+    private Trigger zoned(Trigger all, List<Tag> news, boolean scheduled) {
+        String zone = scheduled ? all.zone() : null;
+        for (Tag tag : news) {
+            String own = tag.text("in").orElse(null);
+            if (own != null && zone != null && !own.equals(zone)) {
+                twice("a time zone", tag, "remove 'in' from '@on'");
+            } else if (own != null) {
+                check(new Trigger("every day", own, Duration.ZERO), tag.place());
+                zone = own;
+            }
+        }
+        return new Trigger(
+                all.schedule(),
+                zone == null ? all.zone() : zone,
+                all.spread(),
+                all.datasets(),
+                all.arrivals(),
+                all.hook(),
+                all.stale());
     }
 
     private void twice(String what, Tag tag, String remedy) {

@@ -1,5 +1,11 @@
 package io.runink.support.run;
 
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.table.Tables;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.plugin.Plugins;
+
 import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
@@ -23,13 +29,29 @@ public final class DatasetTriggers {
 
     private DatasetTriggers() {}
 
-    /**
-     * Returns whether an output is the awaited dataset in any certain spelling, or is below it at
-     * any depth. The format of a local file does not matter.
-     */
+    /** Returns whether a write fires a trigger; see {@link DatasetOverlap#reaches}. */
     public static boolean fires(String output, String awaited, Schemes schemes) {
         return firesLiterally(output, awaited)
-                || (place(output, schemes) + "/").startsWith(place(awaited, schemes) + "/");
+                || DatasetOverlap.reaches(output, PartitionKey.pattern(awaited), schemes);
+    }
+
+    /**
+     * Returns whether a sink appends or writes by key. One whose connector is not installed is
+     * assumed to append.
+     */
+    public static boolean onlyAdds(Node.Sink sink, Plugins plugins) {
+        List<String> mode = sink.options().getOrDefault("mode", List.of());
+        return Tables.keyed(sink)
+                || DatasetUri.parse(sink.uri())
+                        .flatMap(it -> plugins.descriptor(it.scheme(), "sink"))
+                        .filter(it -> it.replaces(sink.uri(), mode))
+                        .isEmpty();
+    }
+
+    /** Returns the URI of a reported output in the form of other dataset URIs. */
+    public static String uri(RunReport.Output output) {
+        String uri = output.uri();
+        return uri.startsWith("file:") ? "file://" + URI.create(uri).getPath() : uri;
     }
 
     /**
@@ -45,19 +67,12 @@ public final class DatasetTriggers {
         return path.startsWith("/") ? path : uri;
     }
 
-    /** Several schemes can reach one server. */
-    private static String place(String uri, Schemes schemes) {
-        return DatasetOverlap.identity(uri, schemes).replaceAll("^[^/]*://|/+$", "");
-    }
-
     /** Returns what a run has written according to its report and its task. */
     public static Stream<String> outputs(BarnImage image, String run, @Nullable RunReport report) {
         return Stream.concat(
                 Optional.ofNullable(report).stream()
                         .flatMap(it -> it.outputs().stream())
-                        .map(RunReport.Output::uri)
-                        .map(it ->
-                                it.startsWith("file:") ? "file://" + URI.create(it).getPath() : it),
+                        .map(DatasetTriggers::uri),
                 image.task(run).stream().flatMap(it -> it.writes().stream()));
     }
 

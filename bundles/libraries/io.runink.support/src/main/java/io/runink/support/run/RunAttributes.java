@@ -1,5 +1,12 @@
 package io.runink.support.run;
 
+import java.util.Map;
+import io.runink.api.deploy.TimeWindow;
+import java.util.List;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.plugin.Plugins;
+
 import java.time.ZoneOffset;
 import java.time.ZoneId;
 
@@ -57,6 +64,10 @@ public record RunAttributes(SortedMap<String, String> entries) {
         LINEAGE(RunCause.LINEAGE, Copy.STORED),
         REVISION(RunCause.REVISION, Copy.STORED),
         PURPOSE("/purpose", Copy.STORED),
+        /** One line for each sink, or {@code *} for all. */
+        ADDING("/adding", Copy.STORED),
+        /** Followed by a node. */
+        HOURS("/hours/", Copy.STORED),
         /** Followed by a plugin. The entry has one line for each of its values. */
         SETTINGS("/settings/", Copy.STORED),
         EXCLUSIVE(RunOrigin.EXCLUSIVE);
@@ -225,6 +236,39 @@ public record RunAttributes(SortedMap<String, String> entries) {
         return request.partition().isEmpty() || zone.normalized().equals(ZoneOffset.UTC)
                 ? without(Key.ZONE::matches)
                 : with(Key.ZONE, zone.getId());
+    }
+
+    /** Returns whether a sink is known to append or to write by key. */
+    public boolean onlyAdds(String sink) {
+        return entries.getOrDefault(Key.ADDING.text, "")
+                .lines()
+                .anyMatch(it -> it.equals("*") || it.equals(sink));
+    }
+
+    /** Records the sinks of a DAG that {@link #onlyAdds} accepts. */
+    public RunAttributes withAddingSinks(Dag dag, Plugins plugins) {
+        List<String> sinks =
+                dag.nodes(Node.Sink.class)
+                        .filter(it -> DatasetTriggers.onlyAdds(it, plugins))
+                        .map(Node::name)
+                        .toList();
+        boolean all = sinks.size() == dag.nodes(Node.Sink.class).count();
+        return sinks.isEmpty()
+                ? without(Key.ADDING::matches)
+                : with(Key.ADDING, all ? "*" : String.join("\n", sinks));
+    }
+
+    /** Returns the hours that a sink or a task writes, given those of the run's partition. */
+    public TimeWindow hours(String node, TimeWindow partition) {
+        String[] hours = entries.getOrDefault(Key.HOURS.text + node, "").split("/", -1);
+        return hours.length == 2 ? new TimeWindow(hours[0], hours[1], partition.zone()) : partition;
+    }
+
+    /** Records the nodes that write other hours than those of the run's partition. */
+    public RunAttributes withHours(Map<String, TimeWindow> written) {
+        SortedMap<String, String> all = new TreeMap<>(without(Key.HOURS::matches).entries);
+        written.forEach((node, it) -> all.put(Key.HOURS.text + node, it.first() + "/" + it.last()));
+        return new RunAttributes(all);
     }
 
     public RunSettings settings() {

@@ -1,5 +1,8 @@
 package io.runink.operations.deploy;
 
+import java.util.Set;
+import io.runink.api.barn.BarnImage;
+
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
@@ -84,6 +87,7 @@ public record Deployer(
         new DatasetSubscriptions(context, lineage).require(subscribed(trigger, dag, kept));
         Settings settings = DeploymentSettings.settings(request.rules(), trigger);
         Deployments deployments = scheduling.deployments().get();
+        BarnImage earlier = context.platformBarn().image();
         Deployed deployed =
                 deployments.deploy(
                         context.who(),
@@ -94,6 +98,19 @@ public record Deployer(
                         request.revision());
         Deployment now = deployed.deployment();
         Herd herd = Objects.requireNonNull(context.platformBarn().image().herds().get(now.herd()));
+        announce(now, runs, herd);
+        deployments
+                .review(earlier, herd, List.of(now), archives, Set.of())
+                .values()
+                .forEach(it -> context.caller().listener().warn(it.warnings()));
+        return new DeployResult(
+                new DeploymentCatalog(context, scheduling).describe(deployed),
+                Settings.proposedBy(dag).trigger(),
+                before == null ? List.of() : Overrides.removed(before.deployment(), now),
+                deployments.nodes(deployed));
+    }
+
+    private void announce(Deployment now, List<RunRequest> runs, Herd herd) {
         for (RunRequest run : runs) {
             // Data catalogs have no entry yet for a DAG that was compiled elsewhere.
             Dag located = run.archive().dag().at(run.inputs()).at(run.outputs());
@@ -105,11 +122,6 @@ public record Deployer(
                     .listener()
                     .warn(OwnOutputCheck.warnings(context, now, run.archive().dag(), herd));
         }
-        return new DeployResult(
-                new DeploymentCatalog(context, scheduling).describe(deployed),
-                Settings.proposedBy(dag).trigger(),
-                before == null ? List.of() : Overrides.removed(before.deployment(), now),
-                deployments.nodes(deployed));
     }
 
     /** Returns the DAGs to deploy. The digest of a deployed workflow stands for all of its DAGs. */

@@ -78,7 +78,11 @@ public final class DeploymentCatalog {
     }
 
     /** Describes a deployment, with these backfills. */
-    public DeploymentDetail describe(Deployed deployed, List<BackfillDetail> backfills) {
+    public DeploymentDetail describe(Deployed stored, List<BackfillDetail> backfills) {
+        return detail(RepairedOutcome.addedTo(stored, context.barn().image()), backfills);
+    }
+
+    private DeploymentDetail detail(Deployed deployed, List<BackfillDetail> backfills) {
         Deployment deployment = deployed.deployment();
         Trigger trigger = deployment.trigger();
         Rules rules = deployment.rules();
@@ -124,7 +128,7 @@ public final class DeploymentCatalog {
                 automation.open(deployment).stream().map(QueuedRun::run).toList(),
                 deployed.moments().waiting(),
                 deployed.moments().latest().stream().map(DeploymentCatalog::outcome).toList(),
-                stalled,
+                stalled == null ? missingInput(deployed) : stalled,
                 rules.partition() == Partition.NONE
                         ? new DeploymentDetail.FailedPartitions(0, List.of(), false)
                         : partitions(deployed).failures(),
@@ -146,6 +150,11 @@ public final class DeploymentCatalog {
         return scheduling.deployments().get().obstacle(deployment).orElse(null);
     }
 
+    private static @Nullable String missingInput(Deployed deployed) {
+        String input = deployed.moments().news().knownBacklog().reasons().get("");
+        return (input == null || deployed.paused()) ? null : "waits for " + input;
+    }
+
     private static FileTrigger files(Trigger.Arrival arrival, News news) {
         return new FileTrigger(
                 arrival.uri(), news.files().get(arrival.uri()), arrival.settled().toString());
@@ -157,7 +166,9 @@ public final class DeploymentCatalog {
                 decided.span().last(),
                 decided.reason().text(),
                 decided.detail(),
-                decided.cause());
+                decided.partition().isEmpty()
+                        ? decided.cause()
+                        : decided.cause() + " (partition " + decided.partition() + ")");
     }
 
     private static @Nullable String text(@Nullable Duration duration) {

@@ -29,7 +29,13 @@ final class DeploymentSettings {
             throw invalid("option '--at' requires '--every'", "add '--every day'");
         }
         boolean scheduled = given.every() != null || given.cron() != null;
-        if (!scheduled && (given.zone() != null || given.spread() != null)) {
+        // Events need a zone too, for their partitions.
+        boolean events =
+                !given.onDataset().isEmpty()
+                        || !given.onFile().isEmpty()
+                        || !given.onHook().isEmpty()
+                        || stale != null;
+        if (!scheduled && ((given.zone() != null && !events) || given.spread() != null)) {
             throw invalid(
                     "options '--in' and '--spread' require a schedule",
                     "add '--every' or '--cron'");

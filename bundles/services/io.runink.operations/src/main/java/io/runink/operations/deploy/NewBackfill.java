@@ -4,7 +4,6 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Triggers;
@@ -164,8 +163,7 @@ public record NewBackfill(Backfill backfill, Deployed deployed, int size) {
         Stream<PartitionKey> complete = deployed.complete().keys().limit(1);
         Stream<PartitionKey> recorded =
                 deployed.moments().latest().stream()
-                        .map(Moments.Decided::span)
-                        .map(span -> partitions.of(deployed.deployment(), span.first()))
+                        .map(it -> partitions.of(deployed.deployment(), it))
                         .flatMap(Optional::stream);
         return Stream.concat(complete, recorded)
                 .min(Comparator.comparing(PartitionKey::text))

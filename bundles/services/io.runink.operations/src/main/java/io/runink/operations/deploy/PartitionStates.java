@@ -101,7 +101,7 @@ public final class PartitionStates {
     }
 
     private void addRefusal(Moments.Decided refusal) {
-        String key = keyAt(refusal.span().last()).text();
+        String key = calendar.of(deployment, refusal).map(PartitionKey::text).orElse("");
         if (!complete(key)) {
             add(key, refusal.span().last(), RunStatus.FAILED, null, refusal.detail());
         }
@@ -229,6 +229,8 @@ public final class PartitionStates {
                     key, attempt.state().text(), attempt.run(), attempt.reason());
         }
         PartitionState state = complete(key) ? PartitionState.COMPLETED : PartitionState.MISSING;
-        return new PartitionStatus(key, state.text(), null, "");
+        String awaited = deployed.moments().news().knownBacklog().reasons().get(key);
+        return new PartitionStatus(
+                key, state.text(), null, awaited == null ? "" : "waits for " + awaited);
     }
 }

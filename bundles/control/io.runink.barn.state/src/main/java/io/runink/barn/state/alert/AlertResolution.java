@@ -1,5 +1,7 @@
 package io.runink.barn.state.alert;
 
+import io.runink.api.deploy.Moments;
+
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.dag.PartitionKey;
@@ -169,16 +171,16 @@ public record AlertResolution(List<BarnRecord> records, List<Workflow> workflows
                 && deployed != null
                 && deployed.moments().latest().stream()
                         .anyMatch(it ->
-                                origin.partition()
-                                                .compareTo(
-                                                        partition(
-                                                                deployed.deployment(),
-                                                                it.span().last()))
+                                origin.partition().compareTo(partition(deployed.deployment(), it))
                                         < 0);
     }
 
-    /** Returns the partition of a scheduled time; empty if the deployment has none. */
-    public static String partition(Deployment deployment, Instant moment) {
+    /** Returns the partition of an outcome's event or last time; empty if there is none. */
+    public static String partition(Deployment deployment, Moments.Decided decided) {
+        if (!decided.partition().isEmpty()) {
+            return decided.partition();
+        }
+        Instant moment = decided.span().last();
         Partition partition = deployment.rules().partition();
         return partition == Partition.NONE
                 ? ""

@@ -274,6 +274,14 @@ public final class KnownTags {
                                 "dataset",
                                 Kind.TEXTS,
                                 "datasets; a run starts when all of them have been updated")
+                        .key(
+                                "complete",
+                                Kind.ANY,
+                                "`true` if a partition waits until the datasets have all of its hours")
+                        .key(
+                                "in",
+                                Kind.TEXT,
+                                "the time zone of the partitions, if there is no schedule")
                         .key("file", Kind.TEXT, "the files to wait for, as a name or a pattern")
                         .key("settled", Kind.SPAN, "how long the files must be unchanged")
                         .key("hook", Kind.NAME, "the hook name for `runi fire`")

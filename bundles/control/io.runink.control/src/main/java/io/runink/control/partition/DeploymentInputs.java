@@ -1,0 +1,137 @@
+package io.runink.control.partition;
+
+import org.jspecify.annotations.Nullable;
+import io.runink.api.barn.Automation;
+import java.util.function.Function;
+import java.util.HashMap;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Backlog;
+import java.util.SortedMap;
+import java.util.List;
+import java.util.Map;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Producers;
+import java.util.stream.Stream;
+import io.runink.api.plugin.Plugins;
+import io.runink.api.dag.PartitionKey;
+import io.runink.support.run.DatasetTriggers;
+import io.runink.api.deploy.TriggerInputs;
+import java.util.Optional;
+import io.runink.api.herd.Herd;
+import io.runink.api.error.RuninkException;
+import io.runink.api.dag.Dag;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Partitions;
+import io.runink.api.deploy.Trigger;
+
+/** Provides the {@link TriggerInputs} of deployments. Not safe for concurrent use. */
+public final class DeploymentInputs {
+
+    private final Function<String, Dag> dags;
+    private final Plugins plugins;
+    private final Partitions calendar;
+    private final Map<String, Known> known = new HashMap<>();
+
+    private record Known(Herd herd, DeploymentDatasets datasets) {}
+
+    /**
+     * Creates an empty cache.
+     *
+     * @param dags opens a DAG by its digest
+     */
+    public DeploymentInputs(Function<String, Dag> dags, Plugins plugins, Partitions calendar) {
+        this.dags = dags;
+        this.plugins = plugins;
+        this.calendar = calendar;
+    }
+
+    /** Returns the inputs at one moment; empty if the deployment cannot run as configured. */
+    public Optional<TriggerInputs> of(Deployment deployment, BarnImage image) {
+        SortedMap<String, Deployed> all = image.automation().deployments();
+        if (known.size() > all.size()) {
+            known.keySet().retainAll(all.keySet());
+        }
+        return datasets(deployment, image)
+                .map(it ->
+                        new View(
+                                it,
+                                new Producers(
+                                        it,
+                                        all.values(),
+                                        other -> datasets(other, image),
+                                        image,
+                                        calendar),
+                                image));
+    }
+
+    private Optional<DeploymentDatasets> datasets(Deployment deployment, BarnImage image) {
+        return datasets(deployment, image.herds().get(deployment.herd()));
+    }
+
+    Optional<DeploymentDatasets> datasets(Deployment deployment, @Nullable Herd herd) {
+        Known cached = known.get(deployment.key());
+        if (cached != null
+                && cached.herd().equals(herd)
+                && cached.datasets().deployment().equals(deployment)) {
+            return Optional.of(cached.datasets());
+        }
+        try {
+            Optional<Known> found =
+                    Optional.ofNullable(herd)
+                            .map(it ->
+                                    new Known(
+                                            it,
+                                            DeploymentDatasets.of(deployment, dags, it, plugins)));
+            found.ifPresent(it -> known.put(deployment.key(), it));
+            return found.map(Known::datasets);
+        } catch (RuninkException e) {
+            // The next run of that deployment reports the problem.
+            return Optional.empty();
+        }
+    }
+
+    private record View(DeploymentDatasets datasets, Producers producers, BarnImage image)
+            implements TriggerInputs {
+
+@Override
+public boolean reads(String uri) {
+return datasets.inputs().stream().anyMatch(it -> datasets.reads(it, uri));
+}
+
+
+        @Override
+        public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
+            return datasets.partitions(change);
+        }
+
+        @Override
+        public List<PartitionKey> partitions(Trigger.Arrival arrival, String file) {
+            return datasets.partitions(arrival, file);
+        }
+
+        @Override
+        public Optional<String> missing(String partition) {
+            return producers
+                    .missing(PartitionKey.parse(partition).orElse(null))
+                    .findFirst()
+                    .map(it -> it.text(datasets.deployment().herd()));
+        }
+
+        @Override
+        public boolean running(PartitionKey partition) {
+            String own = datasets.deployment().key();
+            Automation state = image.automation();
+            return state.queue().keySet().stream()
+                            .flatMap(it -> Stream.ofNullable(image.runs().get(it)))
+                            .anyMatch(it ->
+                                    it.partition().equals(partition.text())
+                                            && DatasetTriggers.deployment(it).equals(own))
+                    || state.openWorkflows()
+                            .anyMatch(it ->
+                                    it.launch().origin().partition().equals(partition.text())
+                                            && Deployment.key(it.herd(), it.deployment())
+                                                    .equals(own));
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.runink.control.partition;
+
+import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Triggers;
+import io.runink.api.error.Problem;
+import java.util.stream.Stream;
+import java.util.Optional;
+import io.runink.api.dag.PartitionKey;
+import java.time.Instant;
+import io.runink.api.run.RunStatus;
+import io.runink.api.run.RunRecord;
+import io.runink.api.deploy.Deployment;
+import java.util.List;
+import java.util.Set;
+import io.runink.api.deploy.Partitions;
+import io.runink.api.barn.BarnImage;
+import org.jspecify.annotations.Nullable;
+import io.runink.api.deploy.Deployed;
+import java.util.stream.Collectors;
+import io.runink.support.run.DatasetTriggers;
+import io.runink.api.deploy.PartitionSet;
+import java.util.Comparator;
+
+import io.runink.control.error.ControlError;
+
+/**
+ * Finds the partitions that neither the old nor the new schedule of a deployment runs, because the
+ * old one had yet to reach them and the new one has passed them.
+ *
+ * @param before the state before the deployment is stored
+ */
+record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, Instant now) {
+
+    Optional<Problem> warning() {
+        List<PartitionKey> skipped = skipped();
+        if (skipped.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionKey first = skipped.getFirst();
+        PartitionKey last = skipped.getLast();
+        Deployed known = before.automation().deployments().get(planned.key());
+        boolean partly =
+                known != null
+                        && known.deployment().rules().partition() != planned.rules().partition()
+                        && !known.complete().isEmpty()
+                        && new PartitionKey(known.complete().ranges().lastEntry().getValue())
+                                .first(first.unit())
+                                .equals(first);
+        return Optional.of(
+                ControlError.PARTITION_SKIPPED.problem(
+                        "the new schedule of deployment '%s' skips %s%s"
+                                .formatted(
+                                        planned.name(),
+                                        first.equals(last)
+                                                ? "partition " + first
+                                                : "partitions " + first + " to " + last,
+                                        partly
+                                                ? ", although earlier runs have processed only a part of "
+                                                        + first
+                                                : ""),
+                        "once it is deployed, run 'runi backfill %s --herd %s --from %s --to %s'%s"
+                                .formatted(
+                                        planned.name(),
+                                        planned.herd(),
+                                        first,
+                                        last,
+                                        partly ? ", unless that would append rows twice" : "")));
+    }
+
+    List<PartitionKey> skipped() {
+        Deployed known = before.automation().deployments().get(planned.key());
+        Partition unit = planned.rules().partition();
+        if (unit == Partition.NONE
+                || !planned.trigger().clock()
+                || (known != null
+                        && known.deployment().trigger().equals(planned.trigger())
+                        && known.deployment().rules().partition() == unit)) {
+            return List.of();
+        }
+        Partitions calendar = triggers.partitions();
+        PartitionSet complete = known == null ? PartitionSet.EMPTY : known.with(planned).complete();
+        Optional<PartitionKey> upcoming = next(planned, now);
+        Set<String> started = started().collect(Collectors.toSet());
+        return firstOwed(known).stream()
+                .flatMap(it ->
+                        calendar
+                                .between(
+                                        planned,
+                                        it.first(unit.unit()),
+                                        calendar.of(planned, now).orElseThrow(),
+                                        now)
+                                .stream())
+                .filter(it ->
+                        !complete.contains(it)
+                                && !started.contains(it.text())
+                                && !upcoming.equals(Optional.of(it)))
+                .toList();
+    }
+
+    /**
+     * Without a schedule, as after a removal, that is the partition after the last one that ran.
+     */
+    private Optional<PartitionKey> firstOwed(@Nullable Deployed known) {
+        if (known != null && known.deployment().trigger().clock()) {
+            return next(known.deployment(), known.moments().until());
+        }
+        return started()
+                .flatMap(it -> PartitionKey.parse(it).stream())
+                .map(it -> it.plus(1))
+                .max(Comparator.comparing(PartitionKey::start));
+    }
+
+    private Optional<PartitionKey> next(Deployment deployment, Instant after) {
+        return triggers.next(deployment.key(), deployment.trigger(), after, 1).stream()
+                .findFirst()
+                .flatMap(it -> triggers.partitions().of(deployment, it.toInstant()));
+    }
+
+    /** Returns the partitions of the deployment's recent runs that have not failed. */
+    private Stream<String> started() {
+        return before.runs().values().stream()
+                .filter(it -> DatasetTriggers.deployment(it).equals(planned.key()))
+                .filter(it -> it.status() == RunStatus.COMPLETED || !it.status().ended())
+                .map(RunRecord::partition);
+    }
+}

@@ -1,0 +1,388 @@
+package io.runink.trigger;
+
+import java.util.function.UnaryOperator;
+import io.runink.api.deploy.Due;
+import io.runink.api.deploy.TimeWindow;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.run.QueuedRun;
+import java.time.Duration;
+import java.util.TreeMap;
+import io.runink.api.dag.PartitionKey;
+import java.util.Locale;
+import java.util.stream.Stream;
+import io.runink.api.plan.Assignment;
+import io.runink.api.deploy.Rules;
+import io.runink.api.deploy.Moments;
+import io.runink.support.partition.Window;
+import io.runink.api.deploy.Listing;
+import java.time.Instant;
+import java.util.Random;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.api.deploy.News;
+import java.util.HashMap;
+import java.util.Set;
+import io.runink.api.deploy.Trigger;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.runink.api.deploy.Backlog;
+import java.util.Optional;
+import io.runink.api.run.Priority;
+import io.runink.api.herd.IsolationLevel;
+import java.util.ArrayList;
+import io.runink.api.dag.Node;
+import io.runink.api.deploy.Deployed;
+import java.time.ZoneOffset;
+import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.deploy.PartitionSet;
+import io.runink.api.deploy.Partition;
+import io.runink.api.scheme.Schemes;
+import java.util.HashSet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.runink.api.plan.Plan;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Simulates a partitioned deployment with dataset and file triggers. */
+final class PartitionEventsTest implements TriggerInputs {
+
+    private static final String RAW = "json:///lake/raw";
+    private static final String RATES = "json:///lake/rates";
+    private static final Trigger.Arrival INBOX = new Trigger.Arrival("csv:///in/*", Duration.ZERO);
+    private static final PartitionKey FIRST = new PartitionKey("2026-12-01");
+
+    private final List<QueuedRun> open = new ArrayList<>();
+    private final List<String> started = new ArrayList<>();
+    private final Set<String> lacking = new HashSet<>();
+    private final Map<String, Long> files = new HashMap<>();
+    private Instant now = Instant.parse("2027-01-05T12:00:00Z");
+    private Deployed deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW);
+    private String source = "json:///lake/raw/{day}.json";
+
+    @Test
+    void everyChangedPartitionRunsAfterItsLastChangeAndNoOtherRuns() {
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            Rules.Overlap overlap = List.of(Rules.Overlap.WAIT, Rules.Overlap.SKIP, Rules.Overlap.REPLACE).get(random.nextInt(3));
+            deployed = deployed("", Partition.DAY, overlap, RAW);
+            int offset = random.nextInt(3) - 1;
+            source = String.format(Locale.ROOT, "json:///lake/raw/{day%+d}.json", offset);
+            Set<String> owed = new HashSet<>();
+            for (int step = 0; step < 140; step++) {
+                int action = step < 100 ? random.nextInt(8) : 7;
+                PartitionKey day = FIRST.plus(random.nextInt(10));
+                String reader = day.plus(-offset).text();
+                switch (action) {
+                    case 0, 1 -> {
+                        write(RAW, day.text(), true);
+                        owed.add(reader);
+                    }
+                    case 2 -> deployed = deployed.paused(!deployed.paused(), now);
+                    case 3 -> lacking.add(reader);
+                    case 4 -> look(owed, seed);
+                    default -> {
+                        if (step >= 100) {
+                            deployed = deployed.paused(false, now);
+                            lacking.clear();
+                        }
+                        open.clear();
+                        look(owed, seed);
+                    }
+                }
+            }
+            assertThat(owed).as("seed %d", seed).isEmpty();
+            assertThat(deployed.moments().news().backlog()).as("seed %d", seed).isNull();
+        }
+    }
+
+    /** Each new outcome must settle an event, and only the overlap rule may do so without a run. */
+    private void look(Set<String> owed, int seed) {
+        List<String> running = open.stream().map(it -> it.assignment().partition()).toList();
+        look();
+        for (Moments.Decided it : deployed.moments().latest()) {
+            if (it.span().last().equals(now)) {
+                assertThat(owed.remove(it.partition())).as("seed %d: %s", seed, it).isTrue();
+                assertThat(deployed.paused()).isFalse();
+                assertThat(
+                                it.reason() == Moments.Reason.STARTED
+                                        ? running.isEmpty() && !lacking.contains(it.partition())
+                                        : deployed.deployment().rules().overlap()
+                                                        == Rules.Overlap.SKIP
+                                                && running.contains(it.partition()))
+                        .as("seed %d: %s", seed, it)
+                        .isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DAY, {day}.json, 2026-12-05, 2026-12-05, 1",
+        "DAY, {day-1}.json, 2026-12-05, 2026-12-06, 1",
+        "DAY, {day}T*.json, 2026-12-05T07, 2026-12-05, 1",
+        "HOUR, {day}.json, 2026-12-05, 2026-12-05T00, 24",
+        "DAY, {month}.json, 2026-11, 2026-11-01, 30",
+        "MONTH, {month}-*.json, 2026-12-05, 2026-12, 1"
+    })
+    void aWriteRunsThePartitionsThatReadIt(
+            Partition unit, String name, String written, String first, int count) {
+        deployed = deployed("", unit, Rules.Overlap.WAIT, RAW);
+        source = RAW + "/" + name;
+        write(RAW, written, true);
+        assertThat(drain()).hasSize(count).startsWith(first).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aPartitionWaitsUntilItHasBegun() {
+        source = RAW + "/{day-1}.json";
+        write(RAW, "2027-01-05", true);
+        assertThat(look().next()).isEqualTo("2027-01-06T00:00:00Z");
+        assertThat(started).isEmpty();
+        now = Instant.parse("2027-01-06T00:00:00Z");
+        assertThat(drain()).containsExactly("2027-01-06");
+    }
+
+    @Test
+    void severalDatasetsMustEachBePublishedForAPartitionAndOneMustChange() {
+        deployed =
+                deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES)
+                        .with(PartitionSet.EMPTY.with(FIRST));
+        write(RAW, "2026-12-01", false);
+        write(RATES, "2026-12-01", false);
+        write(RATES, "2026-12-02", true);
+        assertThat(drain()).isEmpty();
+        write(RAW, "2026-12-01", true);
+        assertThat(drain()).isEmpty();
+        write(RATES, "2026-12-01", false);
+        assertThat(drain()).containsExactly("2026-12-01");
+    }
+
+    @Test
+    void aDatasetWithoutPartitionsAlsoCountsForTheCurrentOne() {
+        deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES);
+        news(it -> it.with(new Backlog.Change(RATES, RATES + "/all.json", "r", null, null, true, List.of())));
+        write(RAW, "2026-12-01", true);
+        assertThat(drain()).containsExactly("2026-12-01");
+        write(RAW, "2027-01-05", true);
+        assertThat(drain()).containsExactly("2027-01-05");
+    }
+
+    @Test
+    void manyWritesWithoutAServerAreBoundedAndNotLost() {
+        Stream.concat(
+                        Stream.of("2020-01-01"),
+                        IntStream.range(0, 400).mapToObj(it -> FIRST.plus(-it).text()))
+                .forEach(it -> write(RAW, it, true));
+        assertThat(deployed.moments().news().knownBacklog().changes()).hasSize(200);
+        deployed = deployed.paused(true, now);
+        look();
+        assertThat(deployed.moments().news().knownBacklog().dueKeys()).hasSize(401);
+    }
+
+    @Test
+    void aScheduledTimeNeitherCancelsNorYieldsToTheRunOfAnotherPartition() {
+        for (Rules.Overlap overlap : List.of(Rules.Overlap.SKIP, Rules.Overlap.REPLACE)) {
+            deployed = deployed("every day at 13:00", Partition.DAY, overlap, RAW);
+            write(RAW, "2026-12-05", true);
+            look();
+            now = now.plus(Duration.ofDays(1));
+            assertThat(look().replaced()).isEmpty();
+            assertThat(drain()).hasSize(1);
+        }
+    }
+
+    @Test
+    void duePartitionsSurviveAChangeOfTheUnit() {
+        deployed = deployed.paused(true, now);
+        write(RAW, "2026-12-05", true);
+        look();
+        deployed =
+                deployed.with(deployed("", Partition.HOUR, Rules.Overlap.WAIT, RAW).deployment())
+                        .paused(false, now);
+        assertThat(drain()).hasSize(24);
+    }
+
+    @Test
+    void aRunWithoutAPartitionWaitsForItsInput() {
+        deployed = deployed("", Partition.NONE, Rules.Overlap.WAIT, RAW);
+        lacking.add("");
+        write(RAW, "2026-12-05", true);
+        assertThat(drain()).isEmpty();
+        assertThat(deployed.moments().news().knownBacklog().reasons()).containsOnlyKeys("");
+        lacking.clear();
+        assertThat(drain()).containsExactly("");
+        assertThat(deployed.moments().news().backlog()).isNull();
+    }
+
+    @Test
+void anUnchangedDatasetTriggersAReaderOfAnotherThatItsRunChanged() {
+deployed = deployed("", Partition.NONE, Rules.Overlap.WAIT, RAW);
+source = RATES + "/all.json";
+for (String other : List.of("json:///lake/unread.json", source)) {
+news(it -> it.with(new Backlog.Change(RAW, RAW, "r", null, null, false, List.of(other))));
+assertThat(drain()).hasSize(other.equals(source) ? 1 : 0);
+}
+}
+
+@Test
+    void onlyNewAndChangedFilesRunTheirPartitions() {
+        source = "csv:///in/{day}.csv";
+        files.putAll(Map.of("/in/2026-12-05.csv", 1L, "/in/2026-12-06.csv", 2L));
+        assertThat(drain()).containsExactly("2026-12-05", "2026-12-06");
+        files.remove("/in/2026-12-05.csv");
+        assertThat(drain()).isEmpty();
+        files.put("/in/2026-12-06.csv", 3L);
+        assertThat(drain()).containsExactly("2026-12-06");
+        files.put("", 4L);
+        assertThat(drain()).as("a file without a key").containsExactly("");
+        source = "csv:///in/{day-1}.csv";
+        files.clear();
+        files.put("/in/2026-12-20.done", 5L);
+        assertThat(drain()).as("a marker").containsExactly("2026-12-21");
+    }
+
+    @Test
+    void theDigestsOfManyFilesAreBounded() {
+        source = "csv:///in/{day}.csv";
+        deployed = deployed.paused(true, now);
+        IntStream.range(0, 1_200).forEach(it -> files.put("/in/" + FIRST.plus(-it) + ".csv", 1L));
+        look();
+        assertThat(deployed.moments().news().knownBacklog().files().get(INBOX.uri()))
+                .hasSizeLessThanOrEqualTo(ArrivedPartitions.DIGESTS_MAX);
+        news(it -> it.partitions(new TreeMap<>(), PartitionSet.EMPTY, new TreeMap<>()));
+        deployed = deployed.paused(false, now);
+        files.remove("/in/" + FIRST.plus(-1_199) + ".csv");
+        files.put("/in/2026-12-02.csv", 1L);
+        assertThat(drain()).containsExactly("2026-12-02");
+        files.put("/in/2023-10-10.csv", 2L);
+        assertThat(drain()).contains("2023-10-10").allMatch(it -> it.startsWith("2023-10"));
+    }
+
+    private void write(String dataset, String key, boolean changed) {
+        TimeWindow hours = TimeWindow.of(new PartitionKey(key), ZoneOffset.UTC);
+        news(it ->
+                it.with(
+                        new Backlog.Change(
+                                dataset,
+                                dataset + "/" + key + ".json",
+                                "r",
+                                hours, hours, changed, List.of())));
+    }
+
+    private void news(UnaryOperator<Backlog> change) {
+        News news = deployed.moments().news();
+        deployed =
+                deployed.with(
+                        deployed.moments().news(news.backlog(change.apply(news.knownBacklog()))));
+    }
+
+    /** Ends runs until none starts, and returns the partitions that events determined. */
+    private List<String> drain() {
+        started.clear();
+        do {
+            open.clear();
+        } while (look().start() != null);
+        return started;
+    }
+
+    private Due look() {
+        now = now.plusSeconds(1);
+        Listing listing =
+                new Listing(
+                        files.isEmpty() ? "" : "" + files.hashCode(),
+                        List.of(),
+                        Duration.ZERO,
+                        files);
+        Due due = new TriggerRules().due(deployed, open, Map.of(INBOX.uri(), listing), this, now);
+        Due.Start start = due.start();
+        deployed =
+                deployed.with(
+                        start == null
+                                ? due.moments()
+                                : due.moments().decided(start, Moments.Reason.STARTED, "run"));
+        if (start != null) {
+            started.add(start.partition());
+            Plan plan = new Plan("sha256:d", "farm", IsolationLevel.NONE, List.of(), List.of());
+            open.add(
+                    new QueuedRun(
+                            new Assignment("run", "n1", plan, 0).partitioned(start.partition()),
+                            start.priority(),
+                            now,
+                            null,
+                            1,
+                            "",
+                            "mart",
+                            start.key()));
+        }
+        return due;
+    }
+
+    private Deployed deployed(
+            String schedule, Partition unit, Rules.Overlap overlap, String... datasets) {
+        Trigger trigger =
+                new Trigger(
+                        schedule,
+                        Trigger.UTC,
+                        Duration.ZERO,
+                        List.of(datasets),
+                        List.of(INBOX),
+                        "");
+        Rules rules = new Rules(Rules.Late.LAST, overlap, null, Priority.LIVE, "", unit);
+        return new Deployed(
+                new Deployment(
+                        "farm",
+                        "mart",
+                        "Mart",
+                        "sha256:d",
+                        trigger,
+                        rules,
+                        "n1",
+                        "/",
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        null,
+                        ""),
+                false,
+                now,
+                Moments.after(now));
+    }
+
+    private DeploymentDatasets datasets() {
+        Node.Source node = new Node.Source("in", source, "c", false, new TreeMap<>());
+        return new DeploymentDatasets(
+                deployed.deployment(),
+                List.of(
+                        new DeploymentDatasets.Input(
+                                node, source, new Window(PartitionKey.placeholders(source), true))),
+                List.of(),
+                List.of(),
+                Schemes.RELEASED);
+    }
+
+    @Override
+    public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
+        return datasets().partitions(change);
+    }
+
+    @Override
+    public List<PartitionKey> partitions(Trigger.Arrival arrival, String file) {
+        return datasets().partitions(arrival, file);
+    }
+
+    @Override
+    public Optional<String> missing(String partition) {
+        return Optional.of("an input").filter(_ -> lacking.contains(partition));
+    }
+
+    @Override
+    public boolean running(PartitionKey partition) {
+        return false;
+    }
+
+@Override
+public boolean reads(String uri) {
+return datasets().reads(datasets().inputs().getFirst(), uri);
+}
+}

@@ -1,0 +1,305 @@
+package io.runink.support.partition;
+
+import io.runink.support.run.DatasetTriggers;
+import io.runink.api.dag.RemoteUri;
+import io.runink.api.deploy.Deployment;
+import java.util.Map;
+import io.runink.api.deploy.TimeWindow;
+import java.util.function.Function;
+import java.util.List;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.scheme.Schemes;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.herd.Herd;
+import io.runink.api.deploy.Backlog;
+import java.time.ZoneId;
+import io.runink.api.plugin.ConnectorDescriptor;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import io.runink.api.dag.Placeholders;
+import io.runink.api.parameter.Parameter;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.scenario.WorkflowStep;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.run.Bindings;
+import io.runink.api.dag.TaskNode;
+import java.util.stream.IntStream;
+import java.util.TreeMap;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.plugin.Plugins;
+import java.nio.file.Path;
+import java.util.ArrayList;
+
+/**
+ * The datasets that the partitions of a deployment read and write. The URIs are absolute, and have
+ * unfilled placeholders.
+ *
+ * @param complete the awaited datasets whose producers must have completed a partition's window
+ */
+public record DeploymentDatasets(
+        Deployment deployment,
+        List<Input> inputs,
+        List<Output> outputs,
+        List<String> complete,
+        Schemes schemes) {
+
+    /** The label of a DAG that has the positions of its trigger's {@link #complete} datasets. */
+    public static final String COMPLETE = "awaits-complete";
+
+    /** Stands for a placeholder while a connector parses a URI. */
+    private static final String TOKEN = "runinkpartition";
+
+    /** A dataset that a source reads, or that a task declares. */
+    public record Input(Node.Source source, String uri, Window window) {
+
+        /** Returns a URI for the dataset of all partitions. */
+        public String pattern() {
+            return PartitionKey.pattern(uri);
+        }
+
+        public boolean local() {
+            return DatasetUri.file(uri).isPresent();
+        }
+    }
+
+    /** A dataset that a sink writes, or that a task declares. */
+    public record Output(String uri, Window window) {
+
+        /** Returns a URI for the dataset of all partitions. */
+        public String pattern() {
+            return PartitionKey.pattern(uri);
+        }
+    }
+
+    /**
+     * Resolves the datasets of a deployment.
+     *
+     * @param dags opens a DAG by its digest
+     * @throws io.runink.api.error.RuninkException if a DAG cannot be opened or bound
+     */
+    public static DeploymentDatasets of(
+            Deployment deployment, Function<String, Dag> dags, Herd herd, Plugins plugins) {
+        List<Input> inputs = new ArrayList<>();
+        List<Output> outputs = new ArrayList<>();
+        Path workspace = Path.of(deployment.workspace());
+        for (Deployment member : deployment.members()) {
+            Dag dag = bound(member, dags.apply(member.dagDigest()), herd);
+            TaskNode task =
+                    TaskNode.of(dag)
+                            .filter(it -> !member.inputs().containsKey(it.node()))
+                            .orElse(null);
+            for (Node.Source source : dag.nodes(Node.Source.class).toList()) {
+                for (String uri :
+                        task == null ? List.of(source.uri()) : task.values(TaskNode.READS)) {
+                    Map<String, List<String>> options = task == null ? source.options() : Map.of();
+                    inputs.add(
+                            new Input(
+                                    source,
+                                    absolute(uri, options, workspace, plugins),
+                                    Window.read(dag, source, uri)));
+                }
+            }
+            for (String uri : task == null ? List.<String>of() : task.values(TaskNode.WRITES)) {
+                outputs.add(
+                        new Output(
+                                absolute(uri, Map.of(), workspace, plugins),
+                                Window.written(dag, Objects.requireNonNull(task).source(), uri)));
+            }
+            for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
+                if (DatasetUri.parse(sink.uri()).filter(DatasetUri::discards).isEmpty()) {
+                    String uri = absolute(sink.uri(), sink.options(), workspace, plugins);
+                    outputs.add(
+                            new Output(
+                                    DatasetOverlap.extent(sink, uri, plugins.schemes()),
+                                    Window.written(dag, sink, sink.uri())));
+                }
+            }
+        }
+        return new DeploymentDatasets(
+                deployment,
+                List.copyOf(inputs),
+                List.copyOf(outputs),
+                complete(deployment, dags.apply(deployment.dagDigest())),
+                plugins.schemes());
+    }
+
+    /** The parameters of {@code @each} have any value, so they become wildcards in URIs. */
+    private static Dag bound(Deployment member, Dag dag, Herd herd) {
+        WorkflowStep step = dag.policy().step();
+        Map<String, String> values = new TreeMap<>(member.parameters());
+        Map<String, String> uris = new TreeMap<>();
+        for (Parameter it : dag.parameters()) {
+            if (step != null && step.items().contains(it.name())) {
+                values.putIfAbsent(it.name(), it.sample().text());
+                String name = "{" + it.name() + "}";
+                dag.nodes().stream()
+                        .filter(node -> Placeholders.uri(node).contains(name))
+                        .forEach(node ->
+                                uris.put(
+                                        node.name(),
+                                        uris.getOrDefault(node.name(), Placeholders.uri(node))
+                                                .replace(name, "*")));
+            }
+        }
+        return Bindings.of(herd, dag, values, member.inputs(), member.outputs())
+                .effective(dag.at(uris));
+    }
+
+    private static String absolute(
+            String uri, Map<String, List<String>> options, Path workspace, Plugins plugins) {
+        DatasetUri parsed = DatasetUri.parse(uri).orElse(null);
+        if (parsed == null) {
+            return uri;
+        }
+        Optional<ConnectorDescriptor> remote =
+                plugins.descriptor(parsed.scheme(), "source")
+                        .or(() -> plugins.descriptor(parsed.scheme(), "sink"))
+                        .filter(ConnectorDescriptor::remote);
+        if (remote.isEmpty()) {
+            return parsed.resolve(workspace).toString();
+        }
+        List<String> placeholders = PartitionKey.placeholders(uri);
+        String text = uri;
+        for (int i = 0; i < placeholders.size(); i++) {
+            text = text.replace(placeholders.get(i), TOKEN + i + "x");
+        }
+        text = remote.get().remote(text, options).map(RemoteUri::toString).orElse(text);
+        for (int i = 0; i < placeholders.size(); i++) {
+            text = text.replace(TOKEN + i + "x", placeholders.get(i));
+        }
+        return text;
+    }
+
+    /** A trigger that a user has specified replaces that of the scenario, with all its options. */
+    private static List<String> complete(Deployment deployment, Dag dag) {
+        List<String> datasets = deployment.trigger().datasets();
+        List<String> positions = List.of(dag.labels().getOrDefault(COMPLETE, "").split(",", -1));
+        return IntStream.range(0, deployment.given().trigger() == null ? datasets.size() : 0)
+                .filter(it -> positions.contains(Integer.toString(it)))
+                .mapToObj(datasets::get)
+                .toList();
+    }
+
+    public ZoneId zone() {
+        return ZoneId.of(deployment.trigger().zone());
+    }
+
+    /** Returns whether an input may read a dataset, in any partition. */
+    public boolean reads(Input input, String uri) {
+        boolean query =
+                input.source().options().containsKey("query")
+                        && TaskNode.of(input.source()).isEmpty();
+        return (query && !input.local())
+                ? DatasetOverlap.queries(input.source(), input.pattern(), uri, "", schemes)
+                : DatasetOverlap.exists(input.pattern(), uri, schemes);
+    }
+
+    /** Returns the inputs that an awaited dataset contains, or that read it. */
+    public List<Input> inputsOf(String awaited) {
+        return inputs.stream()
+                .filter(it ->
+                        DatasetTriggers.fires(it.pattern(), awaited, schemes)
+                                || reads(it, PartitionKey.pattern(awaited)))
+                .toList();
+    }
+
+    /** Returns the inputs that may read awaited files. */
+    public List<Input> inputsOf(Trigger.Arrival arrival) {
+        return inputs.stream()
+                .filter(it -> it.local() && reads(it, PartitionKey.pattern(arrival.uri())))
+                .toList();
+    }
+
+    /** Returns whether any of the outputs fires a trigger. */
+    public boolean fires(String awaited) {
+        return outputs.stream()
+                .anyMatch(it -> DatasetTriggers.fires(it.pattern(), awaited, schemes));
+    }
+
+    /** Returns the partitions that read a change; empty if it does not determine any. */
+    public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
+        List<Input> direct =
+                inputs.stream()
+                        .filter(it -> !change.uri().isEmpty() && reads(it, change.uri()))
+                        .toList();
+        List<Input> readers = direct.isEmpty() ? inputsOf(change.dataset()) : direct;
+        TimeWindow partition = change.partition();
+        TimeWindow hours = change.hours();
+        List<PartitionKey> found = new ArrayList<>();
+        for (Input input : readers) {
+            List<PartitionKey> named =
+                    naming(
+                            input,
+                            change.uri(),
+                            it -> DatasetOverlap.exists(it, change.uri(), schemes));
+            if (!named.isEmpty()) {
+                found.addAll(named);
+            } else if (partition == null || hours == null) {
+                return Optional.empty();
+            } else {
+                found.addAll(
+                        partitions(input.window(), input.window().selects() ? hours : partition));
+            }
+        }
+        // A dataset that no source reads only signals that its run has completed.
+        return readers.isEmpty()
+                ? Optional.ofNullable(partition).map(it -> partitions(Window.OWN, it))
+                : Optional.of(found.stream().distinct().toList());
+    }
+
+    /**
+     * Returns the partitions that read an arrived file by its name. A marker, which no source
+     * reads, stands for the files with the key in its path.
+     */
+    public List<PartitionKey> partitions(Trigger.Arrival arrival, String file) {
+        List<Input> local = inputs.stream().filter(Input::local).toList();
+
+        List<PartitionKey> read =
+                local.stream()
+                        .flatMap(it -> partitions(it, Path.of(file)).stream())
+                        .distinct()
+                        .toList();
+        if (!read.isEmpty()
+                || local.stream()
+                        .anyMatch(it -> DatasetFiles.means(path(it.pattern()), Path.of(file)))) {
+            return read;
+        }
+        Path base = DatasetFiles.start(path(PartitionKey.pattern(arrival.uri())));
+        List<PartitionKey> keys = PartitionKey.within(base.relativize(Path.of(file)).toString());
+        return inputs.stream()
+                .filter(it -> it.window().named() && !keys.isEmpty())
+                .flatMap(it ->
+                        partitions(it.window(), TimeWindow.of(keys.getLast(), zone())).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the partitions in which a local input reads a file by its name. */
+    List<PartitionKey> partitions(Input input, Path file) {
+        return naming(
+                input,
+                file.toString(),
+                it -> it.endsWith("://" + file) || DatasetFiles.means(path(it), file));
+    }
+
+    private static Path path(String uri) {
+        return DatasetUri.parse(uri).orElseThrow().path();
+    }
+
+    /** Returns the partitions whose URI for an input passes a test, among those that a name has. */
+    private List<PartitionKey> naming(Input input, String name, Predicate<String> matches) {
+        return PartitionKey.within(input.window().named() ? name : "").stream()
+                .flatMap(it -> partitions(input.window(), TimeWindow.of(it, zone())).stream())
+                .distinct()
+                .filter(it -> matches.test(it.fill(input.uri(), zone())))
+                .toList();
+    }
+
+    /** Returns the partitions whose window overlaps the given hours. */
+    public List<PartitionKey> partitions(Window window, TimeWindow hours) {
+        return window.partitions(hours, deployment.rules().partition().unit(), zone());
+    }
+}

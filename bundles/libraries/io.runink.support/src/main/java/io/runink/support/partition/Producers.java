@@ -1,0 +1,300 @@
+package io.runink.support.partition;
+
+import io.runink.support.run.DatasetTriggers;
+import java.util.stream.Stream;
+import java.time.Instant;
+import io.runink.api.deploy.Deployment;
+import java.util.Map;
+import io.runink.api.deploy.TimeWindow;
+import java.util.function.Function;
+import java.util.List;
+import io.runink.api.lineage.DatasetOverlap;
+import java.util.HashMap;
+import io.runink.api.deploy.Partition;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.time.ZoneId;
+import java.util.Optional;
+import io.runink.api.deploy.Moments;
+import io.runink.api.run.RunStatus;
+import java.util.function.Predicate;
+import io.runink.api.barn.BarnImage;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.dag.PartitionKey;
+import java.util.Set;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.DatasetFiles;
+import io.runink.api.run.RunRecord;
+import io.runink.api.deploy.Trigger;
+import java.util.Collection;
+import java.util.ArrayList;
+import java.nio.file.Path;
+import io.runink.api.deploy.Partitions;
+
+import io.runink.support.partition.DeploymentDatasets.Input;
+
+/**
+ * Finds the deployments that produce the inputs of another, and what they have yet to produce. An
+ * instance caches its results, so it describes one moment.
+ */
+public final class Producers {
+
+    /** Later than any scheduled time of a partition. */
+    private static final Instant END = Instant.parse("9999-01-01T00:00:00Z");
+
+    private final DeploymentDatasets reader;
+    private final Collection<Deployed> deployments;
+    private final Function<Deployment, Optional<DeploymentDatasets>> datasets;
+    private final BarnImage image;
+    private final Partitions calendar;
+    private final Map<Input, List<Producer>> producers = new HashMap<>();
+    private final Map<Input, Set<String>> written = new HashMap<>();
+
+    /** A deployment, and its output that an input reads. */
+    public record Producer(Deployed deployed, DeploymentDatasets.Output output) {
+
+        public Deployment deployment() {
+            return deployed.deployment();
+        }
+
+        public boolean partitioned() {
+            return deployment().rules().partition() != Partition.NONE;
+        }
+
+        public ZoneId zone() {
+            return ZoneId.of(deployment().trigger().zone());
+        }
+    }
+
+    /**
+     * An input that has not been produced.
+     *
+     * @param producer null if another system delivers it
+     * @param partition the producer's first missing partition; empty if any run will do
+     */
+    public record Missing(String uri, @Nullable Producer producer, String partition) {
+
+        /**
+         * Returns a phrase that can follow "waits for". Deployments of other herds are not named.
+         */
+        public String text(String herd) {
+            if (producer == null || !producer.deployment().herd().equals(herd)) {
+                return "'" + uri + "', which has not been produced yet";
+            }
+            return "'%s', until %sdeployment '%s' has completed%s"
+                    .formatted(
+                            uri,
+                            partition.isEmpty() ? "" : "partition " + partition + " of ",
+                            producer.deployment().name(),
+                            partition.isEmpty() ? " a run that writes it" : "");
+        }
+    }
+
+    /**
+     * Creates the view for one reader.
+     *
+     * @param datasets returns those of a deployment; empty if they are unknown
+     */
+    public Producers(
+            DeploymentDatasets reader,
+            Collection<Deployed> deployments,
+            Function<Deployment, Optional<DeploymentDatasets>> datasets,
+            BarnImage image,
+            Partitions calendar) {
+        this.reader = reader;
+        this.deployments = deployments;
+        this.datasets = datasets;
+        this.image = image;
+        this.calendar = calendar;
+    }
+
+    /** Returns the producers of an input, except those that only run after the reader. */
+    public List<Producer> of(Input input) {
+        return producers.computeIfAbsent(
+                input,
+                _ -> {
+                    Predicate<String> read = reads(input);
+                    return outputs(it -> read.test(it.pattern())).stream()
+                            .filter(it ->
+                                    it.deployment().trigger().datasets().stream()
+                                            .noneMatch(reader::fires))
+                            .toList();
+                });
+    }
+
+    /** Returns the other deployments whose outputs fire a trigger. */
+    public List<Producer> of(String awaited) {
+        return outputs(it -> DatasetTriggers.fires(it.pattern(), awaited, reader.schemes()));
+    }
+
+    private List<Producer> outputs(Predicate<DeploymentDatasets.Output> wanted) {
+        List<Producer> found = new ArrayList<>();
+        for (Deployed other : deployments) {
+            if (!other.deployment().key().equals(reader.deployment().key())) {
+                datasets.apply(other.deployment()).stream()
+                        .flatMap(it -> it.outputs().stream())
+                        .filter(wanted)
+                        .forEach(it -> found.add(new Producer(other, it)));
+            }
+        }
+        return found;
+    }
+
+    /** Lists the files of a local input only once. */
+    private Predicate<String> reads(Input input) {
+        return input.local()
+                ? DatasetOverlap.byName(input.pattern(), reader.schemes())
+                : it -> reader.reads(input, it);
+    }
+
+    /**
+     * Returns the inputs that a triggered run must wait for.
+     *
+     * @param partition null for a run without one, or to ask whether an input was ever produced
+     */
+    public Stream<Missing> missing(@Nullable PartitionKey partition) {
+        return reader.inputs().stream()
+                .flatMap(it ->
+                        missing(it, partition)
+                                .filter(_ ->
+                                        reader.outputs().stream()
+                                                .noneMatch(own -> reader.reads(it, own.pattern())))
+                                .stream());
+    }
+
+    private Optional<Missing> missing(Input input, @Nullable PartitionKey partition) {
+        String uri =
+                partition == null ? input.pattern() : partition.fill(input.uri(), reader.zone());
+        if (partition != null
+                && reader.complete().stream().anyMatch(it -> reader.inputsOf(it).contains(input))) {
+            for (Producer producer : of(input)) {
+                for (PartitionKey key : needed(producer, input, partition)) {
+                    if (!completed(producer, input, key)) {
+                        return Optional.of(new Missing(uri, producer, key.text()));
+                    }
+                }
+            }
+        }
+        if (input.local()
+                ? exists(input, uri)
+                : of(input).stream().anyMatch(it -> produced(it, input, partition))) {
+            return Optional.empty();
+        }
+        Optional<Missing> awaited =
+                of(input).stream()
+                        .findFirst()
+                        .map(it -> new Missing(uri, it, first(it, input, partition)));
+        // Any other file that is missing is an error, which the run reports.
+        return awaited.or(() ->
+                Optional.of(new Missing(uri, null, ""))
+                        .filter(_ -> input.local() && triggers(input)));
+    }
+
+    private static boolean exists(Input input, String uri) {
+        Path path = DatasetUri.parse(uri).orElseThrow().path();
+        return !DatasetFiles.of(path).isEmpty()
+                || (input.source().readsNewFiles() && DatasetFiles.empty(path));
+    }
+
+    /** Returns whether a trigger event announces the files of an input. */
+    private boolean triggers(Input input) {
+        Trigger trigger = reader.deployment().trigger();
+        return trigger.datasets().stream().anyMatch(it -> reader.inputsOf(it).contains(input))
+                || trigger.arrivals().stream().anyMatch(it -> reader.inputsOf(it).contains(input));
+    }
+
+    private String first(Producer producer, Input input, @Nullable PartitionKey partition) {
+        return partition == null || !input.window().selects()
+                ? ""
+                : needed(producer, input, partition).stream()
+                        .map(PartitionKey::text)
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** Returns the partitions in a producer's calendar that a partition of the reader reads. */
+    private List<PartitionKey> needed(Producer producer, Input input, PartitionKey partition) {
+        if (!producer.partitioned()) {
+            return List.of();
+        }
+        TimeWindow read = input.window().of(partition, reader.zone());
+        Window writes = input.window().selects() ? producer.output().window() : Window.OWN;
+        List<PartitionKey> keys =
+                new Window(writes.placeholders(), input.window().named())
+                        .partitions(
+                                read,
+                                producer.deployment().rules().partition().unit(),
+                                producer.zone());
+        return keys.isEmpty()
+                ? keys
+                : calendar.between(producer.deployment(), keys.getFirst(), keys.getLast(), END);
+    }
+
+    private boolean produced(Producer producer, Input input, @Nullable PartitionKey partition) {
+        if (partition == null || !producer.partitioned() || !input.window().selects()) {
+            return ran(producer) || !written(input).isEmpty();
+        }
+        List<PartitionKey> needed = needed(producer, input, partition);
+        if (needed.isEmpty() || needed.stream().anyMatch(it -> completed(producer, input, it))) {
+            return true;
+        }
+        // A table may have had the rows of earlier periods before its producer was deployed.
+        Deployed deployed = producer.deployed();
+        PartitionKey first =
+                deployed.complete()
+                        .keys()
+                        .findFirst()
+                        .or(() -> calendar.of(producer.deployment(), deployed.since()))
+                        .orElseThrow();
+        return !input.window().named()
+                && needed.getLast().text().compareTo(first.text()) < 0
+                && (ran(producer) || !written(input).isEmpty());
+    }
+
+    private boolean completed(Producer producer, Input input, PartitionKey key) {
+        return producer.deployed().complete().contains(key) || written(input).contains(key.text());
+    }
+
+    /** The Barn has only recent runs, so one that it has evicted is assumed to have completed. */
+    private boolean ran(Producer producer) {
+        Deployment deployment = producer.deployment();
+        return !producer.deployed().complete().isEmpty()
+                || ran(deployment)
+                || ran(reader.deployment())
+                || producer.deployed().moments().latest().stream()
+                        .anyMatch(it ->
+                                it.reason() == Moments.Reason.STARTED
+                                        && !image.runs().containsKey(it.detail())
+                                        && !image.automation()
+                                                .workflows()
+                                                .containsKey(it.detail()));
+    }
+
+    private boolean ran(Deployment deployment) {
+        return deployment.workflow().isEmpty()
+                && completedRuns()
+                        .anyMatch(it ->
+                                it.dagDigest().equals(deployment.dagDigest())
+                                        && DatasetTriggers.deployment(it).equals(deployment.key()));
+    }
+
+    /** Returns the partitions of the recent runs that wrote an input, including manual ones. */
+    private Set<String> written(Input input) {
+        return written.computeIfAbsent(
+                input,
+                _ -> {
+                    Predicate<String> read = reads(input);
+                    Map<String, Boolean> known = new HashMap<>();
+                    return completedRuns()
+                            .filter(run ->
+                                    DatasetTriggers.outputs(image, run.run(), run.report())
+                                            .anyMatch(it -> known.computeIfAbsent(it, read::test)))
+                            .map(RunRecord::partition)
+                            .collect(Collectors.toSet());
+                });
+    }
+
+    private Stream<RunRecord> completedRuns() {
+        return image.runs().values().stream().filter(it -> it.status() == RunStatus.COMPLETED);
+    }
+}
