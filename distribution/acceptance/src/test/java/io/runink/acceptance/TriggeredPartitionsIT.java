@@ -1,13 +1,13 @@
 package io.runink.acceptance;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows partitions through files, triggers and schedules. Unit tests cover the mapping. */
@@ -27,6 +27,8 @@ final class TriggeredPartitionsIT {
         runi.write(
                 "contracts/Hit.java",
                 """
+                import io.runink.api.Contract;
+
                 @Contract(id = "hit", version = "1.0.0")
                 record Hit(String at) {}
                 """);
@@ -65,7 +67,7 @@ final class TriggeredPartitionsIT {
                                 Scenario: Mart
                                   @source("json://out/raw/{day-1}.json", contract="Hit", name="raw")
                                   @source("json://out/rates.json", contract="Hit", name="rates")
-                                  @step("sql", "select * from raw union all select * from rates", contract="Hit")
+                                  @step("sql", from=["raw", "rates"], query="from raw union all from rates")
                                   @sink("csv://out/mart/{day}.csv")
                                 """))
                 .doesNotContain("RNK-");

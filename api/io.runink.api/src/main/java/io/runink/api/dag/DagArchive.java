@@ -1,9 +1,8 @@
 package io.runink.api.dag;
 
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-
-import java.nio.file.Path;
 import java.util.Objects;
 
 /**

@@ -1,17 +1,16 @@
 package io.runink.api.dag;
 
-import java.time.ZoneOffset;
-import java.time.Instant;
-import java.time.zone.ZoneOffsetTransition;
-import java.time.ZoneId;
-import java.time.zone.ZoneRules;
-
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,10 +1,9 @@
 package io.runink.api.dag;
 
-import java.time.ZoneOffset;
-import java.time.ZoneId;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

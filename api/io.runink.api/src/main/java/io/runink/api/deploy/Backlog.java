@@ -1,23 +1,23 @@
 package io.runink.api.deploy;
 
-import java.util.stream.Stream;
+import io.runink.api.dag.PartitionKey;
 import java.time.Instant;
-import java.util.Map;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.time.temporal.ChronoUnit;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.runink.api.dag.PartitionKey;
-import java.util.stream.IntStream;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.Collection;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a deployment's trigger events mean for its partitions, and what its triggered runs wait for.
@@ -68,23 +68,25 @@ public record Backlog(
      * @param partition the run's partition; null if it has none
      * @param hours the hours of the rows that it wrote; null if it has no partition
      * @param changed whether any rows changed
- * @param others if none did, the run's outputs that changed. A deployment may await one table of a run, and read several
- */
+     * @param others if none did, the run's outputs that changed. A deployment may await one table
+     *     of a run, and read several
+     */
     public record Change(
             String dataset,
             String uri,
             String run,
             @Nullable TimeWindow partition,
-            @Nullable TimeWindow hours, boolean changed, List<String> others) {
+            @Nullable TimeWindow hours,
+            boolean changed,
+            List<String> others) {
 
-/** With more, the deployment is assumed to read one of them. */
-private static final int OTHERS_MAX = 100;
+        /** With more, the deployment is assumed to read one of them. */
+        private static final int OTHERS_MAX = 100;
 
-public Change {
-changed = changed || others.size() > OTHERS_MAX;
-others = changed ? List.of() : List.copyOf(others);
-}
-
+        public Change {
+            changed = changed || others.size() > OTHERS_MAX;
+            others = changed ? List.of() : List.copyOf(others);
+        }
 
         private Change and(Change later) {
             return new Change(
@@ -93,7 +95,8 @@ others = changed ? List.of() : List.copyOf(others);
                     later.run,
                     hull(partition, later.partition),
                     hull(hours, later.hours),
-                    changed || later.changed, Stream.concat(others.stream(), later.others.stream()).distinct().toList());
+                    changed || later.changed,
+                    Stream.concat(others.stream(), later.others.stream()).distinct().toList());
         }
 
         private static @Nullable TimeWindow hull(

@@ -1,10 +1,9 @@
 package io.runink.api.deploy;
 
+import io.runink.api.access.Principal;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.error.Problem;
-import io.runink.api.barn.BarnImage;
-
-import io.runink.api.access.Principal;
 import io.runink.api.herd.Herd;
 import io.runink.api.plan.Assignment;
 import io.runink.api.run.RunRecord;

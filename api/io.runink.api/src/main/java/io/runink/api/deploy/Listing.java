@@ -1,9 +1,8 @@
 package io.runink.api.deploy;
 
-import java.util.Map;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**

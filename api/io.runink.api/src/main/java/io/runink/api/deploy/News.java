@@ -1,16 +1,15 @@
 package io.runink.api.deploy;
 
-import org.jspecify.annotations.Nullable;
-import java.util.TreeSet;
-import java.util.Set;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A deployment's trigger events other than its schedule, and which of them it has consumed.

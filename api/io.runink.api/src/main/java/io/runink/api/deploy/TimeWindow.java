@@ -1,10 +1,10 @@
 package io.runink.api.deploy;
 
 import io.runink.api.dag.PartitionKey;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.time.LocalDateTime;
-import java.time.Instant;
 
 /**
  * Consecutive hours of local time.

@@ -1,16 +1,16 @@
 package io.runink.api.deploy;
 
-import java.util.List;
 import io.runink.api.dag.PartitionKey;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers the questions about a deployment's inputs that its trigger events raise. */
 public interface TriggerInputs {
 
     /** Returns whether a source may read a dataset. */
-boolean reads(String uri);
+    boolean reads(String uri);
 
-/** Returns the partitions that read a change; empty if it does not determine any. */
+    /** Returns the partitions that read a change; empty if it does not determine any. */
     Optional<List<PartitionKey>> partitions(Backlog.Change change);
 
     /** Returns the partitions that the path of an arrived file names, which may be none. */

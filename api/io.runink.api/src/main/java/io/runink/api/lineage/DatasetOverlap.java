@@ -133,8 +133,9 @@ public final class DatasetOverlap {
             return true;
         }
         if (local(written).isEmpty() || local(dataset).isEmpty()) {
-            return sameServer(written, dataset)
-                    && !written.endsWith("/")
+            // Without a pattern, an uncertain spelling is usually another table.
+            return (part.contains("*") || whole.contains("?"))
+                    && sameServer(written, dataset)
                     && exists(written, dataset, schemes);
         }
         return (part.contains("*") && new Glob(part).matches(whole))

@@ -1,8 +1,5 @@
 package io.runink.api.run;
 
-import java.time.ZoneOffset;
-import java.time.ZoneId;
-
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
@@ -15,6 +12,8 @@ import io.runink.api.herd.Connection;
 import io.runink.api.herd.Herd;
 import io.runink.api.parameter.Parameters;
 import io.runink.api.plan.Assignment;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

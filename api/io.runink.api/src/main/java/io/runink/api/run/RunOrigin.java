@@ -1,10 +1,9 @@
 package io.runink.api.run;
 
-import java.time.ZoneId;
-
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.RowReplay;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -1,16 +1,15 @@
 package io.runink.api.run;
 
-import io.runink.api.dag.Proposal;
-import java.time.ZoneId;
-
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
+import io.runink.api.dag.Proposal;
 import io.runink.api.herd.Connection;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.plan.RowReplay;
 import io.runink.api.plugin.Plugin;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,12 @@
 package io.runink.control;
 
-import java.util.function.Function;
-import io.runink.api.dag.Dag;
-
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.CallHook;
 import io.runink.api.barn.BarnCommand.PutDeployment;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
@@ -50,6 +48,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,9 +1,8 @@
 package io.runink.control;
 
-import io.runink.api.barn.BarnImage;
-
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
@@ -97,7 +96,8 @@ public final class DeploymentsComponent implements Deployments {
                         barn,
                         triggers,
                         files::seen,
-                        (it, image) -> barn.alone() ? inputs.of(it, image) : Optional.empty(),
+                        (it, image) ->
+                                barn.recordsDatasets() ? inputs.of(it, image) : Optional.empty(),
                         made,
                         clock,
                         new SecureRandom());

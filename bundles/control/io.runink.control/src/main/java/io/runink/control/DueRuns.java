@@ -1,10 +1,5 @@
 package io.runink.control;
 
-import java.util.function.BiFunction;
-import io.runink.api.deploy.Backlog;
-import io.runink.api.deploy.TriggerInputs;
-import java.util.Optional;
-
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.EnqueueRun;
@@ -12,12 +7,14 @@ import io.runink.api.barn.BarnCommand.Fire;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.WorkflowChange;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Listing;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.QueuedRun;
@@ -38,8 +35,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;

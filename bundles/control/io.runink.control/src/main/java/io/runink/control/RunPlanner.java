@@ -1,7 +1,5 @@
 package io.runink.control;
 
-import io.runink.support.run.RunAttributes;
-
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -44,6 +42,7 @@ import io.runink.control.node.NodeCapacity;
 import io.runink.control.node.NodeSizing;
 import io.runink.control.node.PortableSlices;
 import io.runink.control.partition.PartitionFiller;
+import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

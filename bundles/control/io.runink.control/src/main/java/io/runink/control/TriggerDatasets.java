@@ -1,11 +1,10 @@
 package io.runink.control;
 
-import io.runink.api.dag.PartitionKey;
-
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.Trigger.Arrival;
 import io.runink.api.error.Problem;

@@ -1,15 +1,15 @@
 package io.runink.trigger;
 
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import java.util.Map;
-import java.util.TreeMap;
-import io.runink.api.deploy.Listing;
-import java.util.function.Function;
-import java.util.List;
-import java.util.NavigableMap;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Listing;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Compares the files of each partition with those that were consumed before.

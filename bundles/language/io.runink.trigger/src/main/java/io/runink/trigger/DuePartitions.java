@@ -1,25 +1,25 @@
 package io.runink.trigger;
 
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Due;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.PartitionSet;
+import io.runink.api.deploy.Rules;
+import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.run.QueuedRun;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.List;
-import io.runink.api.run.QueuedRun;
-import java.util.SortedMap;
-import io.runink.api.deploy.Due;
-import io.runink.api.deploy.Backlog;
-import java.util.stream.Collectors;
 import java.time.ZoneId;
-import java.util.Optional;
-import io.runink.api.deploy.Moments;
-import io.runink.api.deploy.Rules;
-import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.Deployed;
-import io.runink.api.deploy.TriggerInputs;
-import java.util.TreeMap;
-import io.runink.api.deploy.PartitionSet;
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Starts the partitions that events have made due: one at a time, and the oldest first. The overlap

@@ -1,27 +1,26 @@
 package io.runink.trigger;
 
-import java.time.Instant;
-import java.util.Map;
-import io.runink.api.deploy.TimeWindow;
-import io.runink.api.deploy.Listing;
-import io.runink.api.deploy.News;
-import java.util.List;
-import java.util.SortedMap;
-import io.runink.api.deploy.Partition;
-import org.jspecify.annotations.Nullable;
-import io.runink.api.deploy.Backlog;
-import java.time.ZoneId;
-import io.runink.api.deploy.Moments;
-import io.runink.support.partition.Window;
-import java.time.LocalDateTime;
-import io.runink.api.deploy.Deployed;
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TriggerInputs;
-import java.util.TreeMap;
-import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Listing;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News;
+import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.PartitionSet;
-
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
+import io.runink.support.partition.Window;
 import io.runink.support.run.StoredSentences.Event;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns changed datasets and arrived files into the partitions that are due. An event that
@@ -113,7 +112,7 @@ final class PartitionEvents {
         List<PartitionKey> keys =
                 unit == Partition.NONE ? null : inputs.partitions(change).orElse(null);
         boolean changesRows = change.changed() || change.others().stream().anyMatch(inputs::reads);
-if (keys == null) {
+        if (keys == null) {
             news = news.published(trigger, change.dataset(), change.run(), changesRows);
         } else {
             publish(change.dataset(), keys, changesRows);

@@ -1,8 +1,6 @@
 package io.runink.trigger;
 
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TriggerInputs;
-
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Due;
@@ -14,6 +12,7 @@ import io.runink.api.deploy.Moments.Span;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Rules.Late;
 import io.runink.api.deploy.Rules.Overlap;
+import io.runink.api.deploy.TriggerInputs;
 import io.runink.api.run.Priority;
 import io.runink.api.run.QueuedRun;
 import java.time.Duration;

@@ -1,14 +1,12 @@
 package io.runink.trigger;
 
-import org.jspecify.annotations.Nullable;
-import io.runink.api.deploy.TriggerInputs;
-
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Listing;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Outcome;
 import io.runink.api.run.QueuedRun;
@@ -22,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates everything that starts deployments: scheduled times and trigger events. */
 final class TriggerRules implements Triggers {

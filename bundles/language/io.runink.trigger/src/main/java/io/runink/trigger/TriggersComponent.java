@@ -1,12 +1,11 @@
 package io.runink.trigger;
 
-import io.runink.api.deploy.TriggerInputs;
-
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Listing;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Outcome;
 import io.runink.api.run.QueuedRun;

@@ -1,47 +1,47 @@
 package io.runink.trigger;
 
-import java.util.function.UnaryOperator;
-import io.runink.api.deploy.Due;
-import io.runink.api.deploy.TimeWindow;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import io.runink.api.deploy.Deployment;
-import io.runink.api.run.QueuedRun;
-import java.time.Duration;
-import java.util.TreeMap;
-import io.runink.api.dag.PartitionKey;
-import java.util.Locale;
-import java.util.stream.Stream;
-import io.runink.api.plan.Assignment;
-import io.runink.api.deploy.Rules;
-import io.runink.api.deploy.Moments;
-import io.runink.support.partition.Window;
-import io.runink.api.deploy.Listing;
-import java.time.Instant;
-import java.util.Random;
-import io.runink.support.partition.DeploymentDatasets;
-import io.runink.api.deploy.News;
-import java.util.HashMap;
-import java.util.Set;
-import io.runink.api.deploy.Trigger;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.runink.api.deploy.Backlog;
-import java.util.Optional;
-import io.runink.api.run.Priority;
-import io.runink.api.herd.IsolationLevel;
-import java.util.ArrayList;
-import io.runink.api.dag.Node;
-import io.runink.api.deploy.Deployed;
-import java.time.ZoneOffset;
-import io.runink.api.deploy.TriggerInputs;
-import io.runink.api.deploy.PartitionSet;
-import io.runink.api.deploy.Partition;
-import io.runink.api.scheme.Schemes;
-import java.util.HashSet;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Due;
+import io.runink.api.deploy.Listing;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News;
+import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.PartitionSet;
+import io.runink.api.deploy.Rules;
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.herd.IsolationLevel;
+import io.runink.api.plan.Assignment;
 import io.runink.api.plan.Plan;
+import io.runink.api.run.Priority;
+import io.runink.api.run.QueuedRun;
+import io.runink.api.scheme.Schemes;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Window;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,7 +65,9 @@ final class PartitionEventsTest implements TriggerInputs {
     void everyChangedPartitionRunsAfterItsLastChangeAndNoOtherRuns() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            Rules.Overlap overlap = List.of(Rules.Overlap.WAIT, Rules.Overlap.SKIP, Rules.Overlap.REPLACE).get(random.nextInt(3));
+            Rules.Overlap overlap =
+                    List.of(Rules.Overlap.WAIT, Rules.Overlap.SKIP, Rules.Overlap.REPLACE)
+                            .get(random.nextInt(3));
             deployed = deployed("", Partition.DAY, overlap, RAW);
             int offset = random.nextInt(3) - 1;
             source = String.format(Locale.ROOT, "json:///lake/raw/{day%+d}.json", offset);
@@ -162,7 +164,10 @@ final class PartitionEventsTest implements TriggerInputs {
     @Test
     void aDatasetWithoutPartitionsAlsoCountsForTheCurrentOne() {
         deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES);
-        news(it -> it.with(new Backlog.Change(RATES, RATES + "/all.json", "r", null, null, true, List.of())));
+        news(it ->
+                it.with(
+                        new Backlog.Change(
+                                RATES, RATES + "/all.json", "r", null, null, true, List.of())));
         write(RAW, "2026-12-01", true);
         assertThat(drain()).containsExactly("2026-12-01");
         write(RAW, "2027-01-05", true);
@@ -217,16 +222,17 @@ final class PartitionEventsTest implements TriggerInputs {
     }
 
     @Test
-void anUnchangedDatasetTriggersAReaderOfAnotherThatItsRunChanged() {
-deployed = deployed("", Partition.NONE, Rules.Overlap.WAIT, RAW);
-source = RATES + "/all.json";
-for (String other : List.of("json:///lake/unread.json", source)) {
-news(it -> it.with(new Backlog.Change(RAW, RAW, "r", null, null, false, List.of(other))));
-assertThat(drain()).hasSize(other.equals(source) ? 1 : 0);
-}
-}
+    void anUnchangedDatasetTriggersAReaderOfAnotherThatItsRunChanged() {
+        deployed = deployed("", Partition.NONE, Rules.Overlap.WAIT, RAW);
+        source = RATES + "/all.json";
+        for (String other : List.of("json:///lake/unread.json", source)) {
+            news(it ->
+                    it.with(new Backlog.Change(RAW, RAW, "r", null, null, false, List.of(other))));
+            assertThat(drain()).hasSize(other.equals(source) ? 1 : 0);
+        }
+    }
 
-@Test
+    @Test
     void onlyNewAndChangedFilesRunTheirPartitions() {
         source = "csv:///in/{day}.csv";
         files.putAll(Map.of("/in/2026-12-05.csv", 1L, "/in/2026-12-06.csv", 2L));
@@ -268,7 +274,10 @@ assertThat(drain()).hasSize(other.equals(source) ? 1 : 0);
                                 dataset,
                                 dataset + "/" + key + ".json",
                                 "r",
-                                hours, hours, changed, List.of())));
+                                hours,
+                                hours,
+                                changed,
+                                List.of())));
     }
 
     private void news(UnaryOperator<Backlog> change) {
@@ -381,8 +390,8 @@ assertThat(drain()).hasSize(other.equals(source) ? 1 : 0);
         return false;
     }
 
-@Override
-public boolean reads(String uri) {
-return datasets().reads(datasets().inputs().getFirst(), uri);
-}
+    @Override
+    public boolean reads(String uri) {
+        return datasets().reads(datasets().inputs().getFirst(), uri);
+    }
 }

@@ -35,13 +35,7 @@ public record DatasetWrite(
     public boolean changesRows(RunReport report) {
         return report.outputs().stream()
                 .filter(it -> it.name().equals(node))
-                .allMatch(it -> {
-                    RunReport.Changes counts = it.changes();
-                    return rewrite == Rewrite.ALL
-                            || (counts == null
-                                    ? it.rows() > 0
-                                    : counts.inserted() + counts.updated() + counts.deleted() > 0);
-                });
+                .allMatch(it -> it.changed(rewrite != Rewrite.ALL));
     }
 
     Layer layer(Instant from, Instant until) {

@@ -1,10 +1,9 @@
 package io.runink.dataset;
 
-import io.runink.support.run.DatasetTriggers;
-
 import io.runink.api.dag.Node;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.table.Tables;
+import io.runink.support.run.DatasetTriggers;
 
 /** The effect of a write on the rows that a dataset already has. */
 public enum WriteEffect {

@@ -1,16 +1,15 @@
 package io.runink.cli.deploy;
 
-import java.util.stream.Collectors;
-import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Backlog;
-
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.News;
+import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Trigger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Renders the event triggers of a deployment, and their state, as text. */
 final class TriggerScreen {

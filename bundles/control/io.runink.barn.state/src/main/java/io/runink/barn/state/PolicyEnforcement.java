@@ -26,7 +26,7 @@ import io.runink.barn.state.format.EleventhFormat;
 import io.runink.barn.state.format.ThirteenthFormat;
 import io.runink.barn.state.format.TwelfthFormat;
 import io.runink.barn.state.output.DatasetChanges;
-import io.runink.barn.state.output.OtherSpellings;
+import io.runink.barn.state.output.DatasetEvents;
 import io.runink.barn.state.output.RunSpans;
 import io.runink.barn.state.task.TaskRules;
 import io.runink.barn.state.worker.WorkerFacts;
@@ -237,8 +237,9 @@ public record PolicyEnforcement(
         if (!thirteenth && !supported.test(FormatVersion.TWELFTH)) {
             stored = stored.map(TwelfthFormat::forOlderNodes);
         }
-        OtherSpellings triggers =
-                new OtherSpellings(schemes, (on, it) -> Replay.replay(on, on.revision(), it));
+        DatasetEvents triggers =
+                new DatasetEvents(
+                        schemes, (on, it) -> Replay.replay(on, on.revision(), it), thirteenth);
         List<BarnRecord> all = triggers.fired(stored.toList(), image);
         if (thirteenth && told.refusal() == null) {
             all = DatasetChanges.addedTo(all, command, image, at);

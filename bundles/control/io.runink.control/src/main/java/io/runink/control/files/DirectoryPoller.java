@@ -1,8 +1,7 @@
 package io.runink.control.files;
 
-import io.runink.api.dag.PartitionKey;
-
 import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Listing;
 import java.io.IOException;
 import java.io.UncheckedIOException;

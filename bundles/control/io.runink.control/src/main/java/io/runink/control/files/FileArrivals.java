@@ -1,10 +1,7 @@
 package io.runink.control.files;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.runink.api.dag.PartitionKey;
-
 import io.runink.api.dag.DatasetFiles;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Listing;
 import io.runink.support.Sha256;
 import java.io.IOException;
@@ -15,7 +12,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 

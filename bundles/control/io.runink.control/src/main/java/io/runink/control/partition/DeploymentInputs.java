@@ -1,29 +1,29 @@
 package io.runink.control.partition;
 
-import org.jspecify.annotations.Nullable;
 import io.runink.api.barn.Automation;
-import java.util.function.Function;
-import java.util.HashMap;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.deploy.Deployed;
-import io.runink.api.deploy.Backlog;
-import java.util.SortedMap;
-import java.util.List;
-import java.util.Map;
-import io.runink.support.partition.DeploymentDatasets;
-import io.runink.support.partition.Producers;
-import java.util.stream.Stream;
-import io.runink.api.plugin.Plugins;
-import io.runink.api.dag.PartitionKey;
-import io.runink.support.run.DatasetTriggers;
-import io.runink.api.deploy.TriggerInputs;
-import java.util.Optional;
-import io.runink.api.herd.Herd;
-import io.runink.api.error.RuninkException;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.error.RuninkException;
+import io.runink.api.herd.Herd;
+import io.runink.api.plugin.Plugins;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Producers;
+import io.runink.support.run.DatasetTriggers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the {@link TriggerInputs} of deployments. Not safe for concurrent use. */
 public final class DeploymentInputs {
@@ -94,11 +94,10 @@ public final class DeploymentInputs {
     private record View(DeploymentDatasets datasets, Producers producers, BarnImage image)
             implements TriggerInputs {
 
-@Override
-public boolean reads(String uri) {
-return datasets.inputs().stream().anyMatch(it -> datasets.reads(it, uri));
-}
-
+        @Override
+        public boolean reads(String uri) {
+            return datasets.inputs().stream().anyMatch(it -> datasets.reads(it, uri));
+        }
 
         @Override
         public Optional<List<PartitionKey>> partitions(Backlog.Change change) {

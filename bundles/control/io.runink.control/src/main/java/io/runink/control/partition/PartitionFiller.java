@@ -1,27 +1,25 @@
 package io.runink.control.partition;
 
-import java.util.HashMap;
-import io.runink.support.partition.Window;
-import io.runink.api.dag.TaskNode;
-import io.runink.api.deploy.TimeWindow;
-import io.runink.api.dag.Dag;
-import io.runink.api.dag.Node;
-
-import java.util.function.Supplier;
 import io.runink.api.barn.Barn;
-import java.util.function.UnaryOperator;
-import io.runink.support.run.RunAttributes;
-import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Deployed;
-import java.time.ZoneId;
-
+import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
+import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.TimeWindow;
 import io.runink.api.run.RunRequest;
 import io.runink.control.error.ControlError;
+import io.runink.support.partition.Window;
+import io.runink.support.run.RunAttributes;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Fills the placeholders of a request, and rejects it if any remain unresolved. */
 public final class PartitionFiller {

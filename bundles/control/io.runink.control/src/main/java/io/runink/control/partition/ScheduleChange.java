@@ -1,27 +1,26 @@
 package io.runink.control.partition;
 
+import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.PartitionSet;
+import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Problem;
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.runink.api.dag.PartitionKey;
-import java.time.Instant;
-import io.runink.api.run.RunStatus;
 import io.runink.api.run.RunRecord;
-import io.runink.api.deploy.Deployment;
-import java.util.List;
-import java.util.Set;
-import io.runink.api.deploy.Partitions;
-import io.runink.api.barn.BarnImage;
-import org.jspecify.annotations.Nullable;
-import io.runink.api.deploy.Deployed;
-import java.util.stream.Collectors;
-import io.runink.support.run.DatasetTriggers;
-import io.runink.api.deploy.PartitionSet;
-import java.util.Comparator;
-
+import io.runink.api.run.RunStatus;
 import io.runink.control.error.ControlError;
+import io.runink.support.run.DatasetTriggers;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the partitions that neither the old nor the new schedule of a deployment runs, because the
@@ -54,10 +53,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
                                         first.equals(last)
                                                 ? "partition " + first
                                                 : "partitions " + first + " to " + last,
-                                        partly
-                                                ? ", although earlier runs have processed only a part of "
-                                                        + first
-                                                : ""),
+                                        partly ? ", after runs for only a part of " + first : ""),
                         "once it is deployed, run 'runi backfill %s --herd %s --from %s --to %s'%s"
                                 .formatted(
                                         planned.name(),

@@ -1,32 +1,31 @@
 package io.runink.control.partition;
 
+import io.runink.api.barn.BarnImage;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Deployments;
+import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Problem;
-import java.time.Instant;
-import java.util.Optional;
-import io.runink.support.partition.Producers;
-import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Trigger;
-import java.util.List;
-import java.util.Set;
-import io.runink.api.deploy.Moments;
-import io.runink.support.partition.DeploymentDatasets;
-import java.util.ArrayList;
-import io.runink.api.barn.BarnImage;
-import io.runink.api.deploy.Deployments;
-import java.util.TreeMap;
-import java.time.Duration;
-import java.util.Map;
-import java.time.ZoneId;
-import io.runink.api.deploy.Deployed;
 import io.runink.api.herd.Herd;
-import java.time.ZonedDateTime;
-import io.runink.support.run.DatasetTriggers;
-
 import io.runink.control.error.ControlError;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Producers;
 import io.runink.support.partition.Producers.Missing;
 import io.runink.support.partition.Producers.Producer;
+import io.runink.support.run.DatasetTriggers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Warns of triggers whose runs may not process what a user expects.
@@ -98,7 +97,8 @@ public record TriggerReview(
                     .forEach(it ->
                             warnings.add(
                                     ControlError.UNDETERMINED_PARTITION.problem(
-                                            "deployment '%s' has no partitions, so 'complete' has no effect on '%s'"
+                                            ("deployment '%s' has no partitions, so 'complete'"
+                                                            + " has no effect on '%s'")
                                                     .formatted(deployment.name(), it),
                                             "add @runs(partition=\"day\"), or remove 'complete'")));
             return warnings;
@@ -132,7 +132,8 @@ public record TriggerReview(
                     undetermined(
                             deployment,
                             "a change of '" + String.join("' or '", trigger.datasets()) + "'",
-                            "partition the deployment that writes it, or use 'runi backfill' for other partitions"));
+                            "partition the deployment that writes it, or use 'runi backfill'"
+                                    + " for other partitions"));
         }
         for (String dataset : trigger.datasets()) {
             reader.inputsOf(dataset).stream()
@@ -166,7 +167,8 @@ public record TriggerReview(
 
     private static Problem zones(Deployment deployment, String dataset, ZoneId other) {
         return ControlError.ZONES_DIFFER.problem(
-                "the partitions of deployment '%s' are in %s, but those of '%s' are in %s; names match by their keys, not by their instants"
+                ("the partitions of deployment '%s' are in %s, but those of '%s' are in %s,"
+                                + " and names match by their keys, not by their instants")
                         .formatted(deployment.name(), deployment.trigger().zone(), dataset, other),
                 "write in=\"%s\" in its trigger's tag, or deploy it with '--in %s'"
                         .formatted(other, other));
@@ -198,7 +200,8 @@ public record TriggerReview(
         if (producer.deployed().paused()) {
             warnings.add(
                     ControlError.NOT_PRODUCED.problem(
-                            "the triggered runs of deployment '%s' wait for %s, but its producer is paused"
+                            ("the triggered runs of deployment '%s' wait for %s,"
+                                            + " but its producer is paused")
                                     .formatted(reader.deployment().name(), input.text(herd.name())),
                             own
                                     ? "resume that with 'runi deployments resume %s --herd %s'"

@@ -1,7 +1,5 @@
 package io.runink.delivery.plan;
 
-import java.time.ZoneId;
-
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.Node;
@@ -34,6 +32,7 @@ import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

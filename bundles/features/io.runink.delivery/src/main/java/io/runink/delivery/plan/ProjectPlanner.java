@@ -1,7 +1,5 @@
 package io.runink.delivery.plan;
 
-import java.util.Collection;
-
 import io.runink.api.access.Action;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployment;
@@ -24,6 +22,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.runink.quarantine.replay;
 
-import java.time.ZoneOffset;
-
 import io.runink.api.access.Principal;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
@@ -38,6 +36,7 @@ import io.runink.service.registry.DagRegistry;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

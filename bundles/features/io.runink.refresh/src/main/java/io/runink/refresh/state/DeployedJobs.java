@@ -1,41 +1,39 @@
 package io.runink.refresh.state;
 
-import io.runink.api.deploy.Partition;
-import java.util.function.Function;
-import java.util.Optional;
-import io.runink.api.dag.TaskNode;
-import java.time.Instant;
-import io.runink.support.partition.Producers;
-import java.util.Set;
-import io.runink.support.partition.AvailablePartitions;
-import io.runink.support.partition.DeploymentDatasets;
-import io.runink.api.barn.BarnImage;
-import io.runink.api.dag.Node;
-import io.runink.servicekit.history.WriteEffect;
-
-import java.time.ZoneId;
-
 import io.runink.api.barn.Automation;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.run.Bindings;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
+import io.runink.dataset.WriteEffect;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.partition.AvailablePartitions;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Producers;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

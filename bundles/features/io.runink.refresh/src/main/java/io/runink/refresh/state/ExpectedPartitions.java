@@ -1,15 +1,13 @@
 package io.runink.refresh.state;
 
-import io.runink.api.deploy.Triggers;
-import java.util.stream.Stream;
-import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.Moments;
-import io.runink.api.deploy.Backlog;
-
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
+import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Triggers;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Lists the partitions that a deployment should have built. Has no side effects.

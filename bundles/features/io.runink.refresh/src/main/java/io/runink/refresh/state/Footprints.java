@@ -1,21 +1,20 @@
 package io.runink.refresh.state;
 
-import java.util.function.Function;
+import io.runink.api.dag.Dag;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.error.RuninkException;
-import io.runink.support.partition.DeploymentDatasets;
-import org.jspecify.annotations.Nullable;
 import io.runink.api.herd.Herd;
-
-import io.runink.api.dag.Dag;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.partition.DeploymentDatasets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Caches DAGs and footprints from one evaluation to the next. Not safe for concurrent use. */
 final class Footprints {

@@ -1,14 +1,13 @@
 package io.runink.refresh.state;
 
-import io.runink.api.deploy.News;
-import io.runink.api.deploy.Backlog;
-
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
+import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;

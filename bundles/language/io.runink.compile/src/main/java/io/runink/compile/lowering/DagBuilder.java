@@ -1,14 +1,10 @@
 package io.runink.compile.lowering;
 
-import io.runink.support.partition.DeploymentDatasets;
-
-import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
 import io.runink.api.dag.Authority;
 import io.runink.api.dag.Dag;
-import io.runink.compile.scenario.TriggerTags;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
@@ -23,6 +19,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.flow.StoredMask;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Scenario;
@@ -34,6 +31,8 @@ import io.runink.api.table.Tables;
 import io.runink.compile.binding.FormatOptions;
 import io.runink.compile.contract.Contracts;
 import io.runink.compile.graph.FlowGraph;
+import io.runink.compile.scenario.TriggerTags;
+import io.runink.support.partition.DeploymentDatasets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,8 +1,5 @@
 package io.runink.compile.scenario;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-
 import io.runink.api.dag.Node;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
@@ -19,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

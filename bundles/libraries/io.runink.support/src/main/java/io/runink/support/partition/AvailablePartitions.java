@@ -2,21 +2,20 @@ package io.runink.support.partition;
 
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
-import java.util.Optional;
-import java.time.Instant;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Trigger;
+import io.runink.support.partition.DeploymentDatasets.Input;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.ArrayList;
 import java.util.TreeMap;
-import io.runink.api.deploy.Deployed;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
-import io.runink.api.deploy.PartitionSet;
-
-import io.runink.support.partition.DeploymentDatasets.Input;
 
 /**
  * Finds the partitions of a deployment for which the inputs that trigger it exist. No event

@@ -1,37 +1,36 @@
 package io.runink.support.partition;
 
-import io.runink.support.run.DatasetTriggers;
-import java.util.stream.Stream;
-import java.time.Instant;
-import io.runink.api.deploy.Deployment;
-import java.util.Map;
-import io.runink.api.deploy.TimeWindow;
-import java.util.function.Function;
-import java.util.List;
-import io.runink.api.lineage.DatasetOverlap;
-import java.util.HashMap;
-import io.runink.api.deploy.Partition;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import java.time.ZoneId;
-import java.util.Optional;
-import io.runink.api.deploy.Moments;
-import io.runink.api.run.RunStatus;
-import java.util.function.Predicate;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.deploy.Deployed;
-import io.runink.api.dag.PartitionKey;
-import java.util.Set;
-import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.DatasetFiles;
-import io.runink.api.run.RunRecord;
-import io.runink.api.deploy.Trigger;
-import java.util.Collection;
-import java.util.ArrayList;
-import java.nio.file.Path;
+import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Partitions;
-
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
 import io.runink.support.partition.DeploymentDatasets.Input;
+import io.runink.support.run.DatasetTriggers;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the deployments that produce the inputs of another, and what they have yet to produce. An

@@ -1,24 +1,24 @@
 package io.runink.support.partition;
 
-import io.runink.api.deploy.TimeWindow;
-import java.util.Deque;
-import io.runink.api.dag.Placeholders;
-import java.util.Set;
-import io.runink.api.dag.Edge;
-import java.util.Optional;
-import java.util.ArrayDeque;
-import java.time.temporal.ChronoUnit;
-import java.util.function.Function;
-import io.runink.api.dag.PartitionKey;
-import java.util.regex.Pattern;
-import java.util.List;
 import io.runink.api.dag.Dag;
-import java.util.regex.MatchResult;
-import java.util.Locale;
-import java.util.HashSet;
-import java.time.ZoneId;
+import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.Placeholders;
+import io.runink.api.deploy.TimeWindow;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The hours that a partition reads from a dataset, or writes to it. Triggers and the states of

@@ -1,19 +1,18 @@
 package io.runink.support.run;
 
+import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.table.Tables;
-import io.runink.api.dag.DatasetUri;
-import io.runink.api.plugin.Plugins;
-
-import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.scheme.Schemes;
+import io.runink.api.table.Tables;
 import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Deque;

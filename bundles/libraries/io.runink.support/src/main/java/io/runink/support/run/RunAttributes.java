@@ -1,23 +1,21 @@
 package io.runink.support.run;
 
-import java.util.Map;
-import io.runink.api.deploy.TimeWindow;
-import java.util.List;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
-import io.runink.api.plugin.Plugins;
-
-import java.time.ZoneOffset;
-import java.time.ZoneId;
-
 import io.runink.api.deploy.RunCause;
+import io.runink.api.deploy.TimeWindow;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConfigKey;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRequest;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;

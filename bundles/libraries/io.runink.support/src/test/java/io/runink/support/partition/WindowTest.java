@@ -1,26 +1,26 @@
 package io.runink.support.partition;
 
-import java.util.HashSet;
-import java.time.temporal.ChronoUnit;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Locale;
-import org.junit.jupiter.api.Test;
-import java.util.Random;
-import io.runink.api.run.Bindings;
-import java.util.HashMap;
-import java.time.ZoneId;
-import java.time.LocalDateTime;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.TimeWindow;
-import java.util.stream.IntStream;
-import java.time.Instant;
-import java.util.stream.Stream;
+import io.runink.api.run.Bindings;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Compares windows with an oracle that walks the time line in steps of a quarter of an hour. */
 final class WindowTest {

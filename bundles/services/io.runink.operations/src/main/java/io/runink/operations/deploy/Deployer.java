@@ -1,8 +1,6 @@
 package io.runink.operations.deploy;
 
-import java.util.Set;
 import io.runink.api.barn.BarnImage;
-
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
@@ -37,6 +35,7 @@ import io.runink.servicekit.deploy.Overrides;
 import io.runink.servicekit.deploy.OwnOutputCheck;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

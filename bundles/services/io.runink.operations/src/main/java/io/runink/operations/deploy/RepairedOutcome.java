@@ -1,17 +1,17 @@
 package io.runink.operations.deploy;
 
-import io.runink.api.run.RunStatus;
-import io.runink.api.run.RunRecord;
-import io.runink.api.workflow.Workflow;
-import java.util.Optional;
-import io.runink.api.deploy.Deployment;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.run.RunOrigin;
-import io.runink.api.deploy.Moments;
-import java.util.stream.Stream;
-import java.time.Instant;
 import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
+import io.runink.api.workflow.Workflow;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Shows that a failure is no longer a deployment's latest outcome. A refresh or a retry repairs it

@@ -1,13 +1,12 @@
 package io.runink.barn.state.alert;
 
-import io.runink.api.deploy.Moments;
-
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.RunCause;
 import io.runink.api.notice.Notice;

@@ -1,41 +1,41 @@
 package io.runink.barn.state.output;
 
-import io.runink.support.run.ContinuousRuns;
-import io.runink.api.error.TaskError;
-import io.runink.api.deploy.Moments;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.deploy.Deployed;
-import java.time.Instant;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
-import io.runink.api.deploy.Backlog;
-import io.runink.api.deploy.News;
-import io.runink.support.run.RunReports;
-import io.runink.api.workflow.Workflow;
-import java.util.List;
-import io.runink.api.plan.Assignment;
-import java.util.Comparator;
-import java.util.Map;
-import io.runink.api.run.RunRecord;
-import io.runink.api.error.Problem;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
-import io.runink.api.deploy.TimeWindow;
-import io.runink.api.dag.PartitionKey;
-import io.runink.api.run.RunStatus;
-import io.runink.support.run.DatasetTriggers;
-import io.runink.api.deploy.Partition;
-import io.runink.support.run.RunAttributes;
-import java.util.Optional;
 import io.runink.api.barn.BarnRecord;
-import io.runink.api.run.RunReport;
-import io.runink.api.scheme.Schemes;
-import io.runink.api.run.RunOrigin;
-import io.runink.api.deploy.Deployment;
-
 import io.runink.api.barn.BarnRecord.MomentsDecided;
 import io.runink.api.barn.BarnRecord.RunEnded;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Backlog;
+import io.runink.api.deploy.Deployed;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News;
+import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.error.Problem;
+import io.runink.api.error.TaskError;
+import io.runink.api.plan.Assignment;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
+import io.runink.api.run.RunStatus;
+import io.runink.api.scheme.Schemes;
+import io.runink.api.workflow.Workflow;
+import io.runink.support.run.ContinuousRuns;
+import io.runink.support.run.DatasetTriggers;
+import io.runink.support.run.RunAttributes;
+import io.runink.support.run.RunReports;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the trigger events of a decision. The state machine publishes every output whose text
@@ -69,20 +69,7 @@ public record DatasetEvents(
                         when !image.automation().workflows().containsKey(it.id()) ->
                         opened(it.herd(), it.launch().origin(), it.id(), true, image, edits);
                 case BarnRecord.DeploymentPut(Deployed it) when backlogs ->
-                        replaced(
-                                        image.automation().deployments().get(it.deployment().key()),
-                                        it.deployment())
-                                .ifPresent(schedule ->
-                                        edits.put(
-                                                it.deployment().key(),
-                                                moments ->
-                                                        moments.news(
-                                                                moments.news()
-                                                                        .backlog(
-                                                                                moments.news()
-                                                                                        .knownBacklog()
-                                                                                        .with(
-                                                                                                schedule)))));
+                        redeployed(it.deployment(), image, edits);
                 default -> {
                     // No other record affects events.
                 }
@@ -117,24 +104,35 @@ public record DatasetEvents(
     }
 
     /** Once a schedule has decided a time, the states of datasets find later gaps by themselves. */
-    private static Optional<Backlog.Schedule> replaced(@Nullable Deployed before, Deployment next) {
-        return Optional.ofNullable(before)
-                .filter(it ->
-                        next.rules().partition() != Partition.NONE
-                                && it.deployment().trigger().clock()
-                                && !it.deployment().trigger().equals(next.trigger())
-                                && it.moments().latest().stream()
-                                        .allMatch(one -> !one.partition().isEmpty()))
-                .map(it -> new Backlog.Schedule(it.deployment().trigger(), it.moments().until()));
+    private static void redeployed(
+            Deployment next, BarnImage image, Map<String, UnaryOperator<Moments>> edits) {
+        Deployed before = image.automation().deployments().get(next.key());
+        if (before == null || next.rules().partition() == Partition.NONE) {
+            return;
+        }
+        Trigger old = before.deployment().trigger();
+        if (old.clock()
+                && !old.equals(next.trigger())
+                && before.moments().latest().stream().noneMatch(it -> it.partition().isEmpty())) {
+            Backlog.Schedule replaced = new Backlog.Schedule(old, before.moments().until());
+            edits.put(
+                    next.key(),
+                    it -> it.news(it.news().backlog(it.news().knownBacklog().with(replaced))));
+        }
     }
 
     private News received(Deployment deployment, News before, List<Backlog.Change> changes) {
         // Only the control loop knows what the sources read.
-boolean deferred = deployment.rules().partition() != Partition.NONE || !before.knownBacklog().changes().isEmpty() || (changes.stream().noneMatch(Backlog.Change::changed) && changes.stream().anyMatch(it -> !it.others().isEmpty()));
-News news = before;
+        boolean deferred =
+                deployment.rules().partition() != Partition.NONE
+                        || !before.knownBacklog().changes().isEmpty()
+                        || (changes.stream().noneMatch(Backlog.Change::changed)
+                                && changes.stream().anyMatch(it -> !it.others().isEmpty()));
+        News news = before;
         for (Backlog.Change it : changes) {
             news =
-                    (backlogs && deferred) ? news.backlog(news.knownBacklog().with(it))
+                    (backlogs && deferred)
+                            ? news.backlog(news.knownBacklog().with(it))
                             : news.published(
                                     deployment.trigger(),
                                     it.dataset(),
@@ -270,8 +268,9 @@ News news = before;
                         : PartitionKey.parse(origin.partition())
                                 .map(it -> TimeWindow.of(it, origin.zone()))
                                 .orElse(null);
-        List<String> others = writes.stream().filter(Write::changed).map(it -> it.uris().getFirst()).toList();
-for (Write write : writes) {
+        List<String> others =
+                writes.stream().filter(Write::changed).map(it -> it.uris().getFirst()).toList();
+        for (Write write : writes) {
             for (String dataset : reader.trigger().datasets()) {
                 if (write.uris().stream()
                         .anyMatch(it -> DatasetTriggers.fires(it, dataset, schemes))) {
@@ -285,7 +284,9 @@ for (Write write : writes) {
                                     write.uris().getFirst(),
                                     run.run(),
                                     partition,
-                                    hours, write.changed(), others));
+                                    hours,
+                                    write.changed(),
+                                    others));
                 }
             }
         }

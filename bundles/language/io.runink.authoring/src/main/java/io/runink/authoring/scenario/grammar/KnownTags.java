@@ -277,7 +277,7 @@ public final class KnownTags {
                         .key(
                                 "complete",
                                 Kind.ANY,
-                                "`true` if a partition waits until the datasets have all of its hours")
+                                "`true` if a partition waits for all the partitions that it reads")
                         .key(
                                 "in",
                                 Kind.TEXT,
