@@ -56,6 +56,12 @@
     </dependency>
     <dependency>
       <groupId>io.runink</groupId>
+      <artifactId>io.runink.dataset</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.runink</groupId>
       <artifactId>io.runink.duckdb</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

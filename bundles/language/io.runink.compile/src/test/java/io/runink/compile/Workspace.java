@@ -7,6 +7,7 @@ import io.runink.api.dag.QueryAnalyzer;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.plugin.Plugin;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.authoring.HerdReaderComponent;
 import io.runink.authoring.Readers;
@@ -96,6 +97,10 @@ public final class Workspace {
 
     public Path folder() {
         return folder;
+    }
+
+    Plugins plugins() {
+        return plugins;
     }
 
     ScenarioCompiler compiler() {
