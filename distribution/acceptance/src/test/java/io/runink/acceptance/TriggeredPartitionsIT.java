@@ -74,9 +74,7 @@ final class TriggeredPartitionsIT {
         runi.write("rates.csv", "at\nrate\n");
         runi.write("in/2026-01-05.csv", "at\nfive\n");
         Waits.await()
-                .until(() ->
-                        run("why mart --herd " + herd)
-                                .contains("Partition 2026-01-06 of mart waits for"));
+                .until(() -> run("why mart").contains("Partition 2026-01-06 of mart waits for"));
 
         run("fire rates --key one --herd " + herd);
         Path mart = root.resolve("out/mart/2026-01-06.csv");
@@ -114,7 +112,7 @@ final class TriggeredPartitionsIT {
                                   @sink("csv://out/daily/{day}.csv")
                                 """))
                 .contains("RNK-CONTROL-047");
-        run("refresh --yes --herd " + herd);
+        run("refresh --herd " + herd);
         assertThat(root.resolve("out/daily/2026-03-29.csv")).content().contains("2026-03-29T01");
     }
 

@@ -451,7 +451,8 @@ final class AlertsTest {
     @Test
     void aFailedPartitionStaysOpenUntilThatPartitionCompletes() {
         for (String run : List.of("f1", "f2", "c3", "c1", "c2")) {
-            assertThat(notices()).noneMatch(Notice::acknowledged);
+            assertThat(notices())
+                    .allMatch(it -> it.acknowledged() == (it.kind() == Notice.Kind.RECOVERED));
             submit(
                     Samples.enqueue(
                             run, "settle", new PartitionKey("2027-03-0" + run.charAt(1)), ""));
