@@ -126,9 +126,9 @@ final class AdoptionIT {
 
         assertThat(datasetCheck().path("status").asText()).isEqualTo("passed");
         herd.complete("load.dsl");
-        JsonNode read = herd.complete("read.dsl");
-        assertThat(read.at("/rows/written").asLong()).isOne();
-        assertThat(read.path("warnings")).isEmpty();
+        Runi.Result read = herd.run("run", "--scenario", "read.dsl", "--json").exits(0);
+        assertThat(read.json().at("/rows/written").asLong()).isOne();
+        assertThat(read.out() + read.err()).doesNotContain("RNK-");
     }
 
     private JsonNode datasetCheck() {

@@ -33,7 +33,7 @@ public final class ColumnLabels {
     private final Map<String, List<Field>> reachable;
     private final Set<String> unconfirmed;
     private final Map<String, List<Field>> subjectKeys = new HashMap<>();
-    private final Map<String, Map<String, StoredMask>> claims = new HashMap<>();
+    private final Map<String, Map<String, AppliedMask.Stored>> claims = new HashMap<>();
 
     /** Equal origins are one object, so that a wide table's can be compared by identity. */
     private final Map<ColumnOrigin, ColumnOrigin> interned = new HashMap<>();
@@ -257,8 +257,8 @@ public final class ColumnLabels {
                                 Basis.TRACED,
                                 List.of(),
                                 Set.of(Change.INHERITED));
-        StoredMask stored =
-                claims.computeIfAbsent(name, _ -> StoredMask.claimedBy(flow.output(source)))
+        AppliedMask.Stored stored =
+                claims.computeIfAbsent(name, _ -> AppliedMask.Stored.claimedBy(flow.output(source)))
                         .get(field.name());
         boolean doubted = unconfirmed.contains(name);
         // A mere claim does not override what another contract requires of the dataset.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param node the source that reads the values, or the step whose contract first marks them
  * @param field their column in that node's contract, which has the required mask and the roles
  * @param personal whether that column, or a part of it, is marked as personal or masked
- * @param masks the masks that were applied since, after any {@link StoredMask} of a source
+ * @param masks the masks that were applied since, after any {@link AppliedMask.Stored} of a source
  * @param changes what else has happened to the values since
  */
 public record ColumnOrigin(

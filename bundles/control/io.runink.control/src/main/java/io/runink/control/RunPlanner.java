@@ -1,5 +1,6 @@
 package io.runink.control;
 
+import io.runink.control.binding.StoredMaskCheck;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -102,7 +103,32 @@ final class RunPlanner {
         }
         Barn store = barn.get();
         dags.keep(request.archive());
-        return plan(request, uris, early == null ? herd(request, who, store) : early, store);
+        Herd herd = early == null ? herd(request, who, store) : early;
+        checkMasks(request, uris, herd, store);
+        return plan(request, uris, herd, store);
+    }
+
+    /** Tests and previews read other data, and no user receives the rows of a dry run. */
+    private void checkMasks(RunRequest request, Map<String, String> uris, Herd herd, Barn store) {
+        Dag dag = request.archive().dag();
+        if (dag.format() < Dag.REFERENCES
+                || request.dryRun()
+                || InternalPurpose.of(request.again()).isPresent()) {
+            return;
+        }
+        // A replay reads the personal values of its rows from the original sources.
+        Map<String, String> read =
+                request.replay() == null
+                        ? uris
+                        : DatasetResolver.resolve(
+                                request.toBuilder().inputs(Map.of()).build(), plugins(), false);
+        new StoredMaskCheck(
+                        herd.name(),
+                        dag,
+                        read,
+                        store.image(),
+                        plugins().schemes().or(dag.schemes()))
+                .require();
     }
 
     /** Like {@link #plan}, but starts no slice, stores no DAG, and tolerates missing inputs. */
@@ -167,6 +193,9 @@ final class RunPlanner {
                 RequestBinder.bind(PartitionFiller.zoned(asked, () -> barn, herd::name), herd);
         SortedMap<String, String> uris = DatasetResolver.resolve(request, services.plugins(), due);
         OverwriteCheck.check(request, uris, services.plugins());
+        if (due) {
+            checkMasks(request, uris, herd, barn);
+        }
         return plan(request, uris, herd, barn);
     }
 

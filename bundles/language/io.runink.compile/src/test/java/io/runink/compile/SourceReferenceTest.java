@@ -11,7 +11,7 @@ import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Outcome;
 import io.runink.api.flow.ColumnLabels;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
@@ -153,7 +153,7 @@ final class SourceReferenceTest {
                 .contains("id.primary-key", "email.required", "age.at-least")
                 .doesNotContain("email.pattern");
         assertThat(dag.mayShowPersonalData()).isFalse();
-        assertThat(StoredMask.at(ColumnLabels.of(dag), dag.node("sink"), "email"))
+        assertThat(AppliedMask.Stored.at(ColumnLabels.of(dag), dag.node("sink"), "email"))
                 .hasValueSatisfying(it -> assertThat(it.searchable()).isTrue());
     }
 
@@ -366,7 +366,7 @@ final class SourceReferenceTest {
         assertThat(read(exported).format()).isEqualTo(Dag.REFERENCES);
         Dag again = read(exported + "\n@step(\"mask\", \"email\", key=\"people\")");
 
-        assertThat(StoredMask.at(ColumnLabels.of(again), again.node("sink"), "email"))
+        assertThat(AppliedMask.Stored.at(ColumnLabels.of(again), again.node("sink"), "email"))
                 .hasValueSatisfying(it -> assertThat(it.computed()).isTrue());
     }
 

@@ -5,7 +5,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.flow.DatasetLabel;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
 import io.runink.spi.connector.ColumnNames;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record ClaimedMask(
         Node.Source source,
         String column,
-        StoredMask mask,
+        AppliedMask.Stored mask,
         List<Contradiction> contradictions,
         boolean confirmed) {
 
@@ -47,7 +47,7 @@ public record ClaimedMask(
     public static List<ClaimedMask> of(
             Dag dag, Node.Source source, String uri, DatasetRecords records, Schemes schemes) {
         Contract contract = dag.contract(source.contract());
-        var claims = StoredMask.claimedBy(contract);
+        var claims = AppliedMask.Stored.claimedBy(contract);
         List<DatasetRecord> found =
                 claims.isEmpty() ? List.of() : records(source, uri, records, schemes);
         List<ClaimedMask> all = new ArrayList<>();

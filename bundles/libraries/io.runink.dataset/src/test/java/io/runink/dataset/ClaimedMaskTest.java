@@ -9,7 +9,7 @@ import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.scheme.Schemes;
 import io.runink.dataset.DatasetWrite.Rewrite;
 import java.time.Instant;
@@ -80,7 +80,8 @@ final class ClaimedMaskTest {
                         null,
                         null,
                         List.of(),
-                        new TreeMap<>(Map.of(StoredMask.LABEL, "email: pseudonym, key people")));
+                        new TreeMap<>(
+                                Map.of(AppliedMask.Stored.LABEL, "email: pseudonym, key people")));
         Node.Source source = new Node.Source("in", uri, "C", true);
         Dag dag =
                 new Dag(

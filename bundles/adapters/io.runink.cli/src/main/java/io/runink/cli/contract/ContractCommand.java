@@ -166,8 +166,7 @@ public final class ContractCommand {
                     String out,
             @Option(
                             names = "--masked",
-                            description =
-                                    "Export contracts for reading masked rows in another workspace.")
+                            description = "Export contracts for masked rows, for other workspaces.")
                     boolean masked,
             @Mixin HerdFilter filter) {
         String named = files.getFirst();

@@ -1,7 +1,7 @@
 package io.runink.cli.explain;
 
 import java.util.Map;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Budget;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -198,7 +198,7 @@ final class ExplainScreen {
         }
         Table columns = new Table("INFERRED", "COLUMNS");
         for (Contract contract : inferred) {
-            Map<String, StoredMask> masks = StoredMask.claimedBy(contract);
+            Map<String, AppliedMask.Stored> masks = AppliedMask.Stored.claimedBy(contract);
             columns.row(
                     contract.name(),
                     contract.fields().stream()
@@ -208,7 +208,7 @@ final class ExplainScreen {
         print(columns);
     }
 
-    private static String column(Field field, @Nullable StoredMask stored) {
+    private static String column(Field field, AppliedMask.@Nullable Stored stored) {
         if (stored != null) {
             return field.name() + " " + field.type() + " (masked: " + stored.mask().text() + ")";
         }

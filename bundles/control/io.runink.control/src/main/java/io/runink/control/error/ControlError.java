@@ -43,7 +43,9 @@ public enum ControlError implements ErrorCode.Declared {
     UNDETERMINED_PARTITION("RNK-CONTROL-046", ErrorType.USER, ExitStatus.BAD_INPUT),
     ZONES_DIFFER("RNK-CONTROL-047", ErrorType.USER, ExitStatus.BAD_INPUT),
     NOT_PRODUCED("RNK-CONTROL-048", ErrorType.USER, ExitStatus.BAD_INPUT),
-    PARTITION_SKIPPED("RNK-CONTROL-049", ErrorType.USER, ExitStatus.BAD_INPUT);
+    PARTITION_SKIPPED("RNK-CONTROL-049", ErrorType.USER, ExitStatus.BAD_INPUT),
+    MASK_MISSING("RNK-CONTROL-060", ErrorType.USER, ExitStatus.REFUSED),
+    MASK_UNCONFIRMED("RNK-CONTROL-061", ErrorType.USER, ExitStatus.REFUSED);
 
     private final Declaration declaration;
 

@@ -1,6 +1,5 @@
 package io.runink.audit.check;
 
-import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -222,13 +221,13 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
                             "use the same type in both"));
         }
         if (producer.unmasked().contains(found.name())
-                && StoredMask.claimedBy(read).containsKey(field.name())) {
+                && AppliedMask.Stored.claimedBy(read).containsKey(field.name())) {
             return Optional.of(
                     CheckError.PERSONAL_UNMARKED.at(
                             place,
                             column + "is said to be masked, but " + from + " writes it unmasked",
                             "mask it there, or remove it from the label '"
-                                    + StoredMask.LABEL
+                                    + AppliedMask.Stored.LABEL
                                     + "'"));
         }
         return producer.unmasked().contains(found.name()) && !ColumnMarks.personal(field)

@@ -1,7 +1,6 @@
 package io.runink.compliance.pipeline;
 
 import io.runink.api.Masking;
-import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -56,7 +55,7 @@ public record PersonalColumn(
         for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
             Contract contract = by.contract(source);
             DatasetName dataset = by.dataset(context, source);
-            Map<String, StoredMask> stored = StoredMask.claimedBy(contract);
+            Map<String, AppliedMask.Stored> stored = AppliedMask.Stored.claimedBy(contract);
             Stream.concat(PipelineRun.personal(contract).stream(), encoded(by, contract))
                     .forEach(it ->
                             columns.add(
@@ -68,7 +67,7 @@ public record PersonalColumn(
                                             true,
                                             it,
                                             Optional.ofNullable(stored.get(it.name()))
-                                                    .map(StoredMask::mask),
+                                                    .map(AppliedMask.Stored::mask),
                                             "")));
         }
         ColumnLabels labels = by.columns(context.plugins());

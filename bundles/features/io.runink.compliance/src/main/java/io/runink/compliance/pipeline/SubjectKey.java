@@ -1,6 +1,6 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -52,7 +52,7 @@ public record SubjectKey(String value, SubjectScope scope) {
 
     /** The columns of a contract that are compared with the value. A masked one cannot equal it. */
     public List<Field> columns(Contract contract) {
-        Set<String> masked = StoredMask.claimedBy(contract).keySet();
+        Set<String> masked = AppliedMask.Stored.claimedBy(contract).keySet();
         return scope.columns(contract).stream().filter(it -> !masked.contains(it.name())).toList();
     }
 

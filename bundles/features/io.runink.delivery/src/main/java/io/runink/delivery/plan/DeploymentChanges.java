@@ -289,7 +289,11 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
                 target.before() == null ? Map.of() : protections(target.before());
         Map<String, List<String>> protections = protections(target.after());
         Map<String, String> maskedEarlier =
-                new UnstatedMasks(state.pipelines(), target.after()).remedies();
+                new UnstatedMasks(
+                                state.pipelines(),
+                                target.after(),
+                                state.context().plugins().schemes())
+                        .remedies();
         personalColumns(target.after())
                 .forEach((column, mask) -> {
                     String old = before.get(column);
@@ -307,7 +311,8 @@ record DeploymentChanges(ProjectState state, Target target, Findings findings) {
                                 ChangeError.PERSONAL.problem(
                                         "personal column "
                                                 + column
-                                                + " is new, and its contract does not state its mask",
+                                                + " is new, and its contract does not state"
+                                                + " its mask",
                                         reference.get()));
                         return;
                     }

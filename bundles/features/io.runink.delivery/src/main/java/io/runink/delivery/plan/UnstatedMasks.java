@@ -1,11 +1,12 @@
 package io.runink.delivery.plan;
 
+import io.runink.api.scheme.Schemes;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.DatasetLabel;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.servicekit.deploy.BoundPipeline;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import java.util.Optional;
  *
  * @param all the pipelines that will be deployed
  */
-record UnstatedMasks(List<BoundPipeline> all, BoundPipeline reader) {
+record UnstatedMasks(List<BoundPipeline> all, BoundPipeline reader, Schemes schemes) {
 
     /**
      * Returns the remedy for each such column, by its name and the dataset that it is written to.
@@ -76,9 +77,9 @@ record UnstatedMasks(List<BoundPipeline> all, BoundPipeline reader) {
     private boolean masks(BoundPipeline writer, Node.Sink sink, Node.Source source, Field read) {
         ColumnLabels labels = ColumnLabels.of(writer.bound());
         String uri = writer.uri(sink);
-        List<String> wanted = DatasetLabel.names(source, uri, read);
+        List<String> wanted = DatasetLabel.names(source, uri, read, schemes);
         return labels.flow().output(sink).fields().stream()
-                .filter(it -> DatasetLabel.names(sink, uri, it).containsAll(wanted))
-                .anyMatch(it -> StoredMask.at(labels, sink, it.name()).isPresent());
+                .filter(it -> DatasetLabel.names(sink, uri, it, schemes).containsAll(wanted))
+                .anyMatch(it -> AppliedMask.Stored.at(labels, sink, it.name()).isPresent());
     }
 }

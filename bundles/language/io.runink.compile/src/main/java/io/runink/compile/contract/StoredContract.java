@@ -17,7 +17,6 @@ import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.ColumnOrigin.Basis;
 import io.runink.api.flow.ColumnOrigin.Change;
-import io.runink.api.flow.StoredMask;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.table.SinkColumns;
 import io.runink.api.table.Tables;
@@ -63,7 +62,7 @@ public final class StoredContract {
     private final ColumnLabels labels;
     private final SinkColumns columns;
     private final Contract written;
-    private final Map<String, StoredMask> masks = new TreeMap<>();
+    private final Map<String, AppliedMask.Stored> masks = new TreeMap<>();
 
     public StoredContract(Dag dag, ColumnFlow flow, Node.Sink sink) {
         this.dag = dag;
@@ -72,7 +71,8 @@ public final class StoredContract {
         this.columns = new SinkColumns(dag);
         this.written = columns.contract(sink);
         for (Field field : written.fields()) {
-            StoredMask.at(labels, sink, field.name()).ifPresent(it -> masks.put(field.name(), it));
+            AppliedMask.Stored.at(labels, sink, field.name())
+                    .ifPresent(it -> masks.put(field.name(), it));
         }
     }
 
@@ -286,14 +286,14 @@ public final class StoredContract {
         }
         all.put("subject-key", String.join(", ", keys));
         all.put("subjects", String.join(", ", subjects));
-        all.put(StoredMask.LABEL, StoredMask.label(masks));
+        all.put(AppliedMask.Stored.LABEL, AppliedMask.Stored.label(masks));
         all.values().removeIf(String::isEmpty);
         return all;
     }
 
     /** Returns whether every value of a column is a subject key, in a form that can be found. */
     private boolean isKey(Field field, List<ColumnOrigin> origins) {
-        StoredMask mask = masks.get(field.name());
+        AppliedMask.Stored mask = masks.get(field.name());
         List<ColumnOrigin> traced =
                 origins.stream().filter(it -> it.basis() == Basis.TRACED).toList();
         boolean declared = SubjectScope.declared(written).contains(field);

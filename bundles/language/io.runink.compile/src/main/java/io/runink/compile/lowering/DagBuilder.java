@@ -19,7 +19,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Scenario;
@@ -123,7 +123,7 @@ public final class DagBuilder {
 
     private boolean readsStored(Node.Source source) {
         Contract contract = all.get(source.contract());
-        return contract.referenced() || !StoredMask.claimedBy(contract).isEmpty();
+        return contract.referenced() || !AppliedMask.Stored.claimedBy(contract).isEmpty();
     }
 
     private OptionalInt newerFormat(

@@ -1,6 +1,6 @@
 package io.runink.compile.masking;
 
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -107,7 +107,7 @@ public final class LabelFlow {
     private SequencedMap<String, PersonalDataPath> source(TypedVertex node) {
         SequencedMap<String, PersonalDataPath> out = new LinkedHashMap<>();
         String name = node.vertex().name();
-        Set<String> stored = StoredMask.claimedBy(contracts.get(node.output())).keySet();
+        Set<String> stored = AppliedMask.Stored.claimedBy(contracts.get(node.output())).keySet();
         for (Field field : contracts.get(node.output()).fields()) {
             if (personal(field) && !stored.contains(field.name())) {
                 out.put(field.name(), PersonalDataPath.from(name, field.name()));

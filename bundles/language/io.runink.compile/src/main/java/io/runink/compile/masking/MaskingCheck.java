@@ -1,7 +1,7 @@
 package io.runink.compile.masking;
 
 import io.runink.api.error.Location;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -112,7 +112,7 @@ public final class MaskingCheck {
         if (node.vertex().kind() == Vertex.Kind.SOURCE
                 && contracts.get(node.output()).referenced()) {
             Map<String, Masking> claimed = new HashMap<>();
-            StoredMask.claimedBy(contracts.get(node.output()))
+            AppliedMask.Stored.claimedBy(contracts.get(node.output()))
                     .forEach((column, it) -> claimed.put(column, it.mask().method()));
             stored.put(node, claimed);
             whole.put(node, claimed);

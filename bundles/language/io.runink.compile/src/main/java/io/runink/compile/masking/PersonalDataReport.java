@@ -73,7 +73,8 @@ public final class PersonalDataReport {
                             sink.tag().place(),
                             "'"
                                     + sink.name()
-                                    + "' receives personal data whose contract does not state its mask: "
+                                    + "' receives personal data whose contract does not"
+                                    + " state its mask: "
                                     + String.join(", ", masked),
                             remedy);
                 });

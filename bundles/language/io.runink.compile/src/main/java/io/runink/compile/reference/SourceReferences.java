@@ -14,7 +14,7 @@ import io.runink.api.error.Location;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
 import io.runink.api.flow.ColumnLabels;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scenario.Scenario;
@@ -82,7 +82,7 @@ public final class SourceReferences {
                             problems.add(
                                     CompileError.REFERENCE_UNUSABLE,
                                     it.place(),
-                                    "a source with 'ref' has the contract of the sink that it reads",
+                                    "a source with 'ref' has the contract of its sink",
                                     "remove 'contract', or move it to a following"
                                             + " @step(\"select\", …)"));
             problems.take(CompilerInputs.read(() -> resolve(reference, tag)))
@@ -233,7 +233,8 @@ public final class SourceReferences {
                                         "several sinks write this dataset with different columns,"
                                                 + " rules, masks or options: "
                                                 + listed(found),
-                                        "make them agree, or read it with its URI and a contract")));
+                                        "make them agree, or read it with its URI and a"
+                                                + " contract")));
     }
 
     private static String listed(List<Sink> sinks) {
@@ -386,7 +387,7 @@ public final class SourceReferences {
         Node node = done.value().node(sink.name());
         Set<String> columns = new TreeSet<>();
         labels.flow().output(node).fields().stream()
-                .filter(it -> StoredMask.at(labels, node, it.name()).isPresent())
+                .filter(it -> AppliedMask.Stored.at(labels, node, it.name()).isPresent())
                 .forEach(it ->
                         columns.addAll(
                                 DatasetLabel.names(node, sink.uri(), it, plugins.schemes())));

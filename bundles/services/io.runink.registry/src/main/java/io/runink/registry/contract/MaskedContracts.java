@@ -2,7 +2,6 @@ package io.runink.registry.contract;
 
 import java.util.stream.Collectors;
 import io.runink.api.flow.SubjectScope;
-import io.runink.api.flow.StoredMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.Field;
@@ -43,12 +42,12 @@ public final class MaskedContracts {
     private static Contract derive(Contract contract) {
         SortedMap<String, String> labels = new TreeMap<>(contract.labels());
         labels.remove(Discovery.Schema.OWNER_LABEL);
-        Map<String, StoredMask> masks = StoredMask.claimedBy(contract);
+        Map<String, AppliedMask.Stored> masks = AppliedMask.Stored.claimedBy(contract);
         for (Field field : contract.fields()) {
             AppliedMask.required(field)
-                    .ifPresent(it -> masks.put(field.name(), new StoredMask(it, false)));
+                    .ifPresent(it -> masks.put(field.name(), new AppliedMask.Stored(it, false)));
         }
-        labels.put(StoredMask.LABEL, StoredMask.label(masks));
+        labels.put(AppliedMask.Stored.LABEL, AppliedMask.Stored.label(masks));
         // Other masks give several persons the same value, so that a search would find nothing.
         labels.put(
                 "subject-key",
@@ -56,7 +55,7 @@ public final class MaskedContracts {
                         .map(Field::name)
                         .filter(it -> !masks.containsKey(it) || masks.get(it).searchable())
                         .collect(Collectors.joining(", ")));
-        labels.remove(StoredMask.LABEL, "");
+        labels.remove(AppliedMask.Stored.LABEL, "");
         labels.remove("subject-key", "");
 
         // A foreign key refers to a contract that the result does not contain.

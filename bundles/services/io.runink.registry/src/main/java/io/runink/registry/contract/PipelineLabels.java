@@ -1,7 +1,7 @@
 package io.runink.registry.contract;
 
 import io.runink.servicekit.history.StoredDatasets;
-import io.runink.api.flow.StoredMask;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.dag.Node;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.ClaimedMask;
@@ -82,7 +82,7 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
      */
     private static Set<String> unconfirmed(
             ServiceContext context, Dag dag, BoundDatasets datasets, Schemes schemes) {
-        if (dag.contracts().stream().allMatch(it -> StoredMask.claimedBy(it).isEmpty())) {
+        if (dag.contracts().stream().allMatch(it -> AppliedMask.Stored.claimedBy(it).isEmpty())) {
             return Set.of();
         }
         // This also imports the runs of earlier releases, whose records planning needs.

@@ -54,7 +54,8 @@ public final class KnownTags {
                         .key(
                                 "ref",
                                 Kind.TEXT,
-                                "instead of a URI and a contract: the end of the URI of another scenario's sink")
+                                "instead of a URI and a contract: the end of the URI of"
+                                        + " another scenario's sink")
                         .key("contract", Kind.NAME, "the contract of the rows that it reads")
                         .key("name", Kind.NAME, NAME)
                         .key("references", Kind.NAMES, REFERENCES)
