@@ -161,6 +161,24 @@ final class DatasetContentTest {
     }
 
     @Test
+    void aCopyAlsoHasTheFormsThatItsInputGainedWhileItRan() throws IOException {
+        String sink = "@sink(\"csv://raw.csv\")";
+        run("", LOAD + sink);
+        RunUse copy =
+                use("", "@source(\"csv://raw.csv\", contract=\"Plain\")\n@sink(\"csv://a.csv\")");
+        DatasetWrite _ = write(copy, true, false);
+        secret = "2";
+        run("", LOAD + sink);
+
+        copy.include(editor.records());
+        DatasetWrite write = write(copy, true, false);
+        copy.takeContents().forEach(editor::add);
+
+        assertThat(describe(write))
+                .containsExactly("email YES key [pseudonym people 1, pseudonym people 2]");
+    }
+
+    @Test
     void aPatternMayAlsoMatchFilesThatAreNotMasked() throws IOException {
         run("", LOAD + "@sink(\"csv://lake/raw.csv\")");
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Runink knows about one dataset. Immutable.
@@ -13,9 +15,15 @@ import java.util.Optional;
  * @param layers the rows that Runink has written, least recently written first; empty for a source
  * @param readers the sources and tasks whose runs have read it
  * @param changes its latest changes of each cause, oldest first
+ * @param replaced the rows that only earlier versions of a table such as Iceberg still have; null
+ *     for none
  */
 public record DatasetRecord(
-        Dataset dataset, List<Layer> layers, List<Reader> readers, List<DatasetChange> changes) {
+        Dataset dataset,
+        List<Layer> layers,
+        List<Reader> readers,
+        List<DatasetChange> changes,
+        @Nullable Layer replaced) {
 
     /** For each cause outside runs. Beyond this, the oldest changes are combined. */
     static final int CHANGES_MAX = 20;
@@ -41,6 +49,15 @@ public record DatasetRecord(
         layers = layers.stream().sorted(Comparator.comparing(Layer::until)).toList();
         readers = List.copyOf(readers);
         changes = changes.stream().sorted(Comparator.comparing(DatasetChange::until)).toList();
+    }
+
+    /** Creates the record of a dataset without earlier versions. */
+    public DatasetRecord(
+            Dataset dataset,
+            List<Layer> layers,
+            List<Reader> readers,
+            List<DatasetChange> changes) {
+        this(dataset, layers, readers, changes, null);
     }
 
     /** Returns the record of a dataset about which nothing is known. */
@@ -74,11 +91,21 @@ public record DatasetRecord(
                 dataset,
                 layers.stream().filter(it -> it.from().isBefore(time)).toList(),
                 readers,
-                changes.stream().filter(it -> it.from().isBefore(time)).toList());
+                changes.stream().filter(it -> it.from().isBefore(time)).toList(),
+                replaced);
     }
 
     DatasetRecord withLayers(List<Layer> others) {
-        return new DatasetRecord(dataset, others, readers, changes);
+        return new DatasetRecord(dataset, others, readers, changes, replaced);
+    }
+
+    DatasetRecord withReplaced(Layer all) {
+        return new DatasetRecord(dataset, layers, readers, changes, all);
+    }
+
+    /** Returns the record as a source sees it that reads an earlier version of the table. */
+    public DatasetRecord inAnyVersion() {
+        return withLayers(Stream.concat(layers.stream(), Stream.ofNullable(replaced)).toList());
     }
 
     /** Returns a copy with a reader, which replaces an earlier version of it. */
@@ -89,7 +116,7 @@ public record DatasetRecord(
         List<Reader> all = new ArrayList<>(readers);
         all.removeIf(reader::replaces);
         all.add(reader);
-        return new DatasetRecord(dataset, layers, all, changes);
+        return new DatasetRecord(dataset, layers, all, changes, replaced);
     }
 
     /** Returns a copy with a change. One that is reported before and after its effect is merged. */
@@ -116,6 +143,6 @@ public record DatasetRecord(
             same.set(0, same.getFirst().including(oldest));
         }
         others.addAll(same);
-        return new DatasetRecord(dataset, layers, readers, others);
+        return new DatasetRecord(dataset, layers, readers, others, replaced);
     }
 }

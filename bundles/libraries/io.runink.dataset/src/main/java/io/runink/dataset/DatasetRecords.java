@@ -1,6 +1,7 @@
 package io.runink.dataset;
 
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.Node;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
@@ -8,6 +9,7 @@ import io.runink.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +38,14 @@ public final class DatasetRecords {
     /** Begins the name of a record that stands for many datasets. */
     static final String SHARED = "*";
 
+    /** An entry of the log has at most 2 MiB, and escaping can double the size of a record. */
+    private static final int BATCH_BYTES = 256 * 1024;
+
+    /** The options with which a source selects a version of a table. */
+    private static final Set<String> VERSION_OPTIONS = Set.of("version", "snapshot", "at");
+
     private final SortedMap<String, String> stored;
+    private final Set<String> herds;
     private final Map<String, DatasetRecord> parsed = new HashMap<>();
     private final Map<String, Content> contents = new HashMap<>();
 
@@ -45,13 +56,14 @@ public final class DatasetRecords {
 
     final Map<String, Content> addedContents = new HashMap<>();
 
-    DatasetRecords(SortedMap<String, String> stored) {
-        this.stored = stored;
+    private DatasetRecords(BarnImage image) {
+        this.stored = image.governance().datasets();
+        this.herds = new HashSet<>(image.herds().keySet());
     }
 
     /** Returns the records in an image of the platform's Barn. Those of users have none. */
     public static DatasetRecords of(BarnImage image) {
-        return new DatasetRecords(image.governance().datasets());
+        return new DatasetRecords(image);
     }
 
     /** Returns whether they also cover the runs of earlier releases. */
@@ -89,6 +101,43 @@ public final class DatasetRecords {
         return Json.read(text.getBytes(StandardCharsets.UTF_8), type);
     }
 
+    /** Returns the records that other herds have of the same dataset. */
+    List<DatasetRecord> inOtherHerds(DatasetId id) {
+        return herds.stream()
+                .filter(it -> !it.equals(id.herd()))
+                .flatMap(it -> find(new DatasetId(it, id.name())).stream())
+                .toList();
+    }
+
+    /** Returns the records, in all herds, whose names begin with a prefix. */
+    Stream<DatasetRecord> below(String prefix) {
+        return keys("").filter(it -> it.startsWith(prefix, it.indexOf('/', RECORD.length()) + 1))
+                .flatMap(it -> find(it).stream());
+    }
+
+    /**
+     * Splits items so that the records of each part fit into one entry of the Barn's log, which
+     * stores every changed record in full.
+     */
+    public <T> List<List<T>> batches(List<T> items, Function<T, Dataset> dataset) {
+        return split(
+                items,
+                it ->
+                        2 * Json.bytes(it).length
+                                + text(key(dataset.apply(it).id())).orElse("").length());
+    }
+
+    static <T> List<List<T>> split(List<T> items, ToIntFunction<T> size) {
+        List<List<T>> all = new ArrayList<>();
+        for (int first = 0, end = 0; first < items.size(); first = end) {
+            for (int bytes = 0; end < items.size() && bytes < BATCH_BYTES; end++) {
+                bytes += size.applyAsInt(items.get(end));
+            }
+            all.add(List.copyOf(items.subList(first, end)));
+        }
+        return all;
+    }
+
     /** Returns the records of a herd, or of all herds if it is empty. */
     public Stream<DatasetRecord> in(String herd) {
         return keys(herd).flatMap(it -> find(it).stream());
@@ -113,6 +162,14 @@ public final class DatasetRecords {
                 .toList();
     }
 
+    /** Returns the {@link #overlapping} records, with all versions if a source selects one. */
+    public List<DatasetRecord> readBy(Node.Source source, Dataset dataset, Schemes schemes) {
+        boolean earlier = !Collections.disjoint(source.options().keySet(), VERSION_OPTIONS);
+        return overlapping(dataset, schemes).stream()
+                .map(it -> earlier ? it.inAnyVersion() : it)
+                .toList();
+    }
+
     private List<DatasetId> search(Dataset dataset, Schemes schemes) {
         String name = dataset.id().name();
         return keys("").filter(
@@ -126,6 +183,7 @@ public final class DatasetRecords {
     }
 
     void put(DatasetRecord record) {
+        herds.add(record.id().herd());
         DatasetRecord before = edited.put(key(record.id()), record);
         if (before == null || !before.uri().equals(record.uri())) {
             overlaps.clear();

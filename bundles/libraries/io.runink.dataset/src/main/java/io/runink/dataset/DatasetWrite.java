@@ -4,7 +4,11 @@ import io.runink.api.run.RunReport;
 import java.time.Instant;
 import java.util.List;
 
-/** What one run writes to a dataset. See {@link Layer} for the components. */
+/**
+ * What one run writes to a dataset. See {@link Layer} for the other components.
+ *
+ * @param versioned whether the dataset keeps the rows that are replaced in its earlier versions
+ */
 public record DatasetWrite(
         Dataset dataset,
         String content,
@@ -13,7 +17,8 @@ public record DatasetWrite(
         String pipeline,
         String node,
         List<DatasetId> inputs,
-        Rewrite rewrite) {
+        Rewrite rewrite,
+        boolean versioned) {
 
     /** The effect of a completed write on the earlier rows in its periods and its scope. */
     public enum Rewrite {
@@ -29,6 +34,34 @@ public record DatasetWrite(
 
     public DatasetWrite {
         inputs = List.copyOf(inputs);
+    }
+
+    /** Describes a write to a dataset without versions. */
+    public DatasetWrite(
+            Dataset dataset,
+            String content,
+            Periods periods,
+            String scope,
+            String pipeline,
+            String node,
+            List<DatasetId> inputs,
+            Rewrite rewrite) {
+        this(dataset, content, periods, scope, pipeline, node, inputs, rewrite, false);
+    }
+
+    /** Returns a write whose rows may have any content and origin, and that removes nothing. */
+    public static DatasetWrite unknown(
+            Dataset dataset, Periods periods, String pipeline, String node) {
+        List<DatasetId> inputs = List.of(DatasetId.any(dataset.id().herd()));
+        return new DatasetWrite(
+                dataset,
+                Content.UNKNOWN.digest(),
+                periods,
+                "",
+                pipeline,
+                node,
+                inputs,
+                Rewrite.NONE);
     }
 
     /** Returns whether a completed run has changed the dataset. */

@@ -23,10 +23,10 @@ public record Periods(boolean all, NavigableMap<String, String> ranges) {
     public static final Periods NONE = new Periods(false, new TreeMap<>());
 
     /**
-     * Beyond this, the oldest gaps are filled, which limits the set to 32 KB. A schedule that omits
-     * each night reaches it after almost three years.
+     * Beyond this, the oldest gaps are filled, which limits the set to 13 KB. A schedule that omits
+     * each night reaches it after more than a year.
      */
-    static final int RANGES_MAX = 1000;
+    static final int RANGES_MAX = 400;
 
     public Periods {
         ranges = Collections.unmodifiableNavigableMap(new TreeMap<>(ranges));

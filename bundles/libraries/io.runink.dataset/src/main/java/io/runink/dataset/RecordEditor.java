@@ -111,16 +111,39 @@ public final class RecordEditor {
      */
     public void complete(DatasetWrite write, Instant from, Instant until, Instant before) {
         DatasetRecord record = record(write.dataset(), write.pipeline(), write.node());
+        records.put(with(overwritten(record, write, before), List.of(write.layer(from, until))));
+        // Another herd may have written the same file or table.
+        if (write.rewrite() == DatasetWrite.Rewrite.ALL) {
+            records.inOtherHerds(write.dataset().id())
+                    .forEach(it -> records.put(overwritten(it, write, before)));
+        }
+    }
+
+    private DatasetRecord overwritten(DatasetRecord record, DatasetWrite write, Instant before) {
         List<Layer> layers = new ArrayList<>();
+        DatasetRecord result = record.withLayers(List.of());
         for (Layer it : record.layers()) {
             boolean reached =
                     !shared(record)
                             && !it.until().isAfter(before)
                             && (write.scope().isEmpty() || write.scope().equals(it.scope()));
             layers.addAll(reached ? remaining(it, write) : List.of(it));
+            if (reached && write.versioned() && write.rewrite() != DatasetWrite.Rewrite.NONE) {
+                result = archived(result, it);
+            }
         }
-        layers.add(write.layer(from, until));
-        records.put(with(record.withLayers(List.of()), layers));
+        return with(result, layers);
+    }
+
+    private DatasetRecord archived(DatasetRecord record, Layer layer) {
+        Layer earlier = record.replaced();
+        return record.withReplaced(earlier == null ? layer : merged(earlier, layer));
+    }
+
+    private Layer merged(Layer older, Layer newer) {
+        return older.plus(
+                newer,
+                add(records.content(newer.content()).plus(records.content(older.content()))));
     }
 
     private List<Layer> remaining(Layer layer, DatasetWrite write) {
@@ -135,7 +158,7 @@ public final class RecordEditor {
             case ROWS -> {
                 Content rest =
                         records.content(layer.content()).without(records.content(write.content()));
-                yield rest.columns().isEmpty()
+                yield rest.columns().isEmpty() && rest.kind() == Content.Kind.LISTED
                         ? List.of(untouched)
                         : List.of(untouched, rewritten.asResidual(add(rest)));
             }
@@ -168,6 +191,9 @@ public final class RecordEditor {
         for (DatasetRecord.Reader it : earlier.readers()) {
             record = record.readers().stream().anyMatch(it::replaces) ? record : record.with(it);
         }
+        if (earlier.replaced() != null) {
+            record = archived(record, earlier.replaced());
+        }
         for (DatasetChange it : earlier.changes()) {
             record = record.with(it);
         }
@@ -186,9 +212,7 @@ public final class RecordEditor {
         layers.sort(Comparator.comparing(Layer::until));
         while (layers.size() > LAYERS_MAX) {
             Layer oldest = layers.removeFirst();
-            Layer next = layers.getFirst();
-            Content both = records.content(next.content()).plus(records.content(oldest.content()));
-            layers.set(0, oldest.plus(next, add(both)));
+            layers.set(0, merged(oldest, layers.getFirst()));
         }
         return record.withLayers(layers);
     }

@@ -4,10 +4,12 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.IncrementalFlow;
 import io.runink.api.run.Bindings;
+import io.runink.api.scheme.DatasetKind;
 import io.runink.api.table.Tables;
 import io.runink.dataset.DatasetWrite.Rewrite;
 import io.runink.support.partition.Window;
@@ -107,21 +109,40 @@ public final class RunUse {
 
     /** Returns what the records say about the rows that a source reads. */
     public StoredInput input(Node.Source source) {
-        return inputs.computeIfAbsent(source.name(), _ -> lookUp(source));
+        return inputs.computeIfAbsent(source.name(), _ -> lookUp(source, records));
     }
 
-    private StoredInput lookUp(Node.Source source) {
+    /**
+     * Adds what other runs have written to its inputs while it ran, because it may have read that.
+     */
+    public void include(DatasetRecords later) {
+        for (Node.Source source : dag().nodes(Node.Source.class).toList()) {
+            StoredInput both = input(source).plus(lookUp(source, later));
+            if (!both.equals(inputs.put(source.name(), both))) {
+                dag().nodes(Node.Sink.class).map(Node::name).forEach(digests::remove);
+            }
+        }
+    }
+
+    private StoredInput lookUp(Node.Source source, DatasetRecords known) {
         Dataset dataset = pipeline.origin(source).orElse(null);
         if (dataset == null) {
             return StoredInput.NONE;
         }
         if (dataset.part().equals(Dataset.QUERY)) {
+            String server =
+                    RemoteUri.parse(dataset.uri())
+                            .map(RemoteUri::endpoint)
+                            .orElseGet(() -> dataset.id().name().replace("#" + Dataset.QUERY, ""));
             List<DatasetRecord> tables =
-                    records.in("").filter(it -> queries(source, dataset, it.dataset())).toList();
-            return StoredInput.of(dataset, Periods.ALL, records, tables);
+                    known.below(server)
+                            .filter(it -> queries(source, dataset, it.dataset()))
+                            .toList();
+            return StoredInput.of(dataset, Periods.ALL, known, tables);
         }
         String uri = Placeholders.uri(pipeline.dag().node(source.name()));
-        return StoredInput.of(dataset, named(uri), records, pipeline.schemes());
+        return StoredInput.of(
+                dataset, named(uri), known, known.readBy(source, dataset, pipeline.schemes()));
     }
 
     private boolean queries(Node.Source source, Dataset database, Dataset table) {
@@ -148,7 +169,8 @@ public final class RunUse {
                                 pipeline.dag().scenario(),
                                 sink.name(),
                                 inputs(pipeline.sources(sink).stream()),
-                                rewrite(sink, effect, extent)));
+                                rewrite(sink, effect, extent),
+                                pipeline.schemes().of(it.uri()).is(DatasetKind.VERSIONED_TABLE)));
     }
 
     /** Returns the write of a dead-letter queue; empty if it is not stored. */

@@ -1,9 +1,11 @@
 package io.runink.dataset;
 
 import io.runink.api.scheme.Schemes;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the records say about the rows that a source or task reads.
@@ -31,7 +33,7 @@ public record StoredInput(
         Content written = NOTHING;
         Content declared = NOTHING;
         boolean certain = false;
-        List<DatasetId> ids = new ArrayList<>(List.of(dataset.id()));
+        Set<DatasetId> ids = new LinkedHashSet<>(List.of(dataset.id()));
         for (DatasetRecord record : found) {
             boolean same = record.id().name().equals(dataset.id().name());
             // The periods in the names of other files need not be those of the reader.
@@ -51,6 +53,17 @@ public record StoredInput(
     /** Returns a column as Runink has written it. */
     public Optional<Content.Column> column(String name) {
         return written.column(name);
+    }
+
+    /**
+     * Returns what a reader may have read that began after one lookup, and ended before another.
+     */
+    StoredInput plus(StoredInput later) {
+        return new StoredInput(
+                written.plus(later.written),
+                later.certain && (certain || written.equals(NOTHING)),
+                declared.plus(later.declared),
+                Stream.concat(datasets.stream(), later.datasets.stream()).distinct().toList());
     }
 
     /** Returns everything that is known about its columns. */

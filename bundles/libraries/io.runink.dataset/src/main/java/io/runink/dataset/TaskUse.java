@@ -178,23 +178,27 @@ public final class TaskUse {
 
     private Column column(TaskPart part, String name, List<TaskPart.Origin> origins) {
         List<Column> all = new ArrayList<>();
+        boolean unknown = false;
         for (TaskPart.Origin origin : origins) {
             Content input = input(part.inputs().get(origin.input()));
             if (origin.column().equals(TaskPart.Origin.ANY)) {
                 input.columns().forEach(it -> all.add(derived(name, it, false, Personal.POSSIBLE)));
+                unknown |= input.kind() != Content.Kind.LISTED || input.columns().isEmpty();
             } else {
-                input.column(origin.column())
-                        .ifPresent(it -> all.add(derived(name, it, origin.copied(), Personal.YES)));
+                Optional<Column> known = input.column(origin.column());
+                known.ifPresent(it -> all.add(derived(name, it, origin.copied(), Personal.YES)));
+                unknown |= known.isEmpty();
             }
         }
-        // Other values that are mixed in do not weaken the protection.
-        return all.stream()
-                .filter(Column::sensitive)
-                .reduce(Column::plus)
-                .or(() -> all.stream().reduce(Column::plus))
-                .orElse(
-                        new Column(
-                                name, "", Personal.NO, false, "", List.of(Form.CLEAR), List.of()));
+        Column clear = new Column(name, "", Personal.NO, false, "", List.of(Form.CLEAR), List.of());
+        // Values that are mixed in weaken the protection, unless they are known not to be personal.
+        Column column =
+                all.stream()
+                        .filter(Column::sensitive)
+                        .reduce(Column::plus)
+                        .or(() -> all.stream().reduce(Column::plus))
+                        .orElse(clear);
+        return unknown ? column.plus(clear) : column;
     }
 
     private Content assumed(List<String> uris) {

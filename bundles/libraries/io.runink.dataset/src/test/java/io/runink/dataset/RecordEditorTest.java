@@ -158,6 +158,52 @@ final class RecordEditorTest {
     }
 
     @Test
+    void aMergeKeepsRowsOfUnknownContent() {
+        editor.begin(DatasetWrite.unknown(TABLE, Periods.ALL, "Old", "sink"), now);
+
+        complete(begin(TABLE, content("k", "email"), "", "", Rewrite.ROWS));
+
+        assertThat(editor.records().content(record(), Periods.ALL).kind())
+                .isEqualTo(Content.Kind.UNKNOWN);
+    }
+
+    @Test
+    void earlierVersionsOfATableKeepTheirForms() {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.ALL));
+
+        complete(
+                new DatasetWrite(
+                        TABLE,
+                        editor.add(content("k", "email")),
+                        Periods.ALL,
+                        "",
+                        "Load",
+                        "sink",
+                        List.of(),
+                        Rewrite.ALL,
+                        true));
+
+        assertThat(forms("email", "")).containsExactly("k");
+        assertThat(
+                        editor.records()
+                                .content(record().inAnyVersion(), Periods.ALL)
+                                .column("email")
+                                .orElseThrow()
+                                .forms())
+                .contains(Form.CLEAR);
+    }
+
+    @Test
+    void aReplacementRemovesTheLayersOfOtherHerds() {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.ALL));
+
+        Dataset same = Dataset.of("other", TABLE.uri(), Schemes.RELEASED).orElseThrow();
+        complete(begin(same, content("k", "email"), "", "", Rewrite.ALL));
+
+        assertThat(record().layers()).isEmpty();
+    }
+
+    @Test
     void aTaskDoesNotRemoveWhatWasWrittenAfterItBegan() {
         DatasetWrite rebuild = begin(TABLE, content("k", "email"), "", "", Rewrite.ALL);
         Instant began = now;

@@ -160,9 +160,6 @@ final class TaskPhase {
         if (parts != null && step.phase() == Phase.DONE) {
             parts.check();
             running.announce(parts);
-            // A job that an earlier placement started has written until now.
-            writing = true;
-            endWriting(true);
         }
         if (parts != null && replica != null && begins(step)) {
             running.secure(parts, replica);
@@ -172,6 +169,11 @@ final class TaskPhase {
             writing = true;
         }
         running.record(step);
+        if (step.phase() == Phase.DONE) {
+            // A job that an earlier placement started has written until now.
+            writing = true;
+            endWriting(true);
+        }
     }
 
     private void endWriting(boolean finished) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnMarks;
@@ -40,16 +41,16 @@ public final class RunLabels {
                 .toList();
     }
 
-    /** Returns whether the contract's latest version has the column without a mark. */
+    /** Returns whether pipelines still use the contract, and all have the column without a mark. */
     private boolean lifted(DatasetLabel label, String herd) {
-        return all.list().reversed().stream()
-                .filter(it -> it.run().herd().equals(herd))
-                .flatMap(it -> it.declared().stream())
-                .filter(it -> it.id().equals(label.contract()))
-                .findFirst()
-                .flatMap(it -> it.field(label.field().name()))
-                .filter(it -> !ColumnMarks.personal(it))
-                .isPresent();
+        List<Field> columns =
+                all.list().stream()
+                        .filter(it -> it.run().herd().equals(herd))
+                        .flatMap(it -> it.declared().stream())
+                        .filter(it -> it.id().equals(label.contract()))
+                        .flatMap(it -> it.field(label.field().name()).stream())
+                        .toList();
+        return !columns.isEmpty() && columns.stream().noneMatch(ColumnMarks::personal);
     }
 
     public ColumnLabels of(PipelineRun by) {

@@ -66,10 +66,9 @@ public record FirstReleaseRuns(String herd, String scenario, String dag, EndedRu
                 Path written = Path.of(URI.create(reported));
                 replaced.put(sink.name(), declared.scheme() + "://" + written);
                 Path relative = declared.path().normalize();
-                if (written.endsWith(relative)) {
+                if (!relative.isAbsolute() && written.endsWith(relative)) {
                     String text = written.toString();
                     workspace = text.substring(0, text.length() - relative.toString().length());
-                    workspace = workspace.isEmpty() ? "/" : workspace;
                 }
             }
         }

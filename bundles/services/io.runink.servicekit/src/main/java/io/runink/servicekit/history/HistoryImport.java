@@ -11,10 +11,8 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.table.Tables;
 import io.runink.api.task.TaskPart;
-import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
-import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.DatasetWrite.Rewrite;
@@ -41,13 +39,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Derives dataset records from the retained runs, DAGs and parts, with the rules that apply to live
  * runs. Of the runs of one definition, it needs only a few. Secrets remain unknown.
  */
 final class HistoryImport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryImport.class);
+
+    /** Each value of a parameter has its own, so the cache must not grow with the history. */
+    private static final int PIPELINES_MAX = 2000;
 
     /** What a run is known to have done. */
     private enum Outcome {
@@ -87,7 +91,7 @@ final class HistoryImport {
                 .values()
                 .forEach(it -> add(it.group(dag(it.dag())), events));
         events.sort(Comparator.comparing(Event::until));
-        events.forEach(this::apply);
+        events.forEach(this::applySafely);
         return editor.records();
     }
 
@@ -127,6 +131,19 @@ final class HistoryImport {
         return dags.computeIfAbsent(digest, _ -> DagStore.ifStored(context, digest));
     }
 
+    /** A run that this release cannot analyze must not prevent the import of all others. */
+    private void applySafely(Event event) {
+        try {
+            apply(event);
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "the datasets of run '{}' have unknown content: {}",
+                    event.report().run(),
+                    e.toString());
+            addUnknown(event);
+        }
+    }
+
     private void apply(Event event) {
         RunDefinition run = event.group().definition();
         Dag compiled = dag(run.dag()).orElse(null);
@@ -161,6 +178,9 @@ final class HistoryImport {
                         bindings.partitioned(""),
                         bindings.partition().isEmpty());
         Path workspace = Path.of(run.workspace());
+        if (pipelines.size() == PIPELINES_MAX) {
+            pipelines.clear();
+        }
         return pipelines.computeIfAbsent(
                 key,
                 _ -> new PipelineUse(run.herd(), compiled, bindings, workspace, context.plugins()));
@@ -188,7 +208,10 @@ final class HistoryImport {
         boolean reread = event.outcome() == Outcome.REREAD;
         Set<String> incremental =
                 IncrementalFlow.of(dag.nodes(), dag.edges(), context.plugins()).keySet();
-        boolean whole = run.partition().isEmpty() && run.bindings().parameters().isEmpty();
+        boolean whole =
+                run.partition().isEmpty()
+                        && run.bindings().parameters().isEmpty()
+                        && TaskNode.of(dag).isEmpty();
         Set<String> deleting =
                 dag.nodes(Node.Sink.class)
                         .map(Node::name)
@@ -197,8 +220,10 @@ final class HistoryImport {
                                         ? reread && Tables.capturesChanges(dag)
                                         : whole)
                         .collect(Collectors.toSet());
-        return new RunUse.Extent(
-                run.replay(), _ -> reread, deleting, _ -> event.report().rejected() > 0);
+        // Of an earlier run, not even the number of rejected rows is known.
+        boolean rejected =
+                event.report().rejected() > 0 || !event.until().equals(event.report().until());
+        return new RunUse.Extent(run.replay(), _ -> reread, deleting, _ -> rejected);
     }
 
     private static boolean wrote(DatasetWrite write, Event event) {
@@ -234,29 +259,23 @@ final class HistoryImport {
 
     private void addUnknown(Event event) {
         RunDefinition run = event.group().definition();
+        String key = run.partition();
         event.report()
                 .outputs()
-                .forEach((sink, uri) ->
-                        dataset(run.herd(), uri)
-                                .map(it ->
-                                        new DatasetWrite(
-                                                it,
-                                                editor.add(Content.UNKNOWN),
-                                                Periods.ALL,
-                                                "",
-                                                run.scenario(),
-                                                sink,
-                                                List.of(DatasetId.any(run.herd())),
-                                                Rewrite.NONE))
-                                .forEach(it -> apply(it, event)));
-    }
-
-    /** A report names a local file without its format. */
-    private Stream<Dataset> dataset(String herd, String reported) {
-        String uri =
-                reported.startsWith("file:")
-                        ? "file://" + URI.create(reported).getPath()
-                        : reported;
-        return Dataset.of(herd, uri, context.plugins().schemes()).stream();
+                .forEach((sink, reported) -> {
+                    // A report names a local file without its format.
+                    String uri =
+                            reported.startsWith("file:")
+                                    ? "file://" + URI.create(reported).getPath()
+                                    : reported;
+                    // Later runs of the partition must find the layer, so that they can remove it.
+                    boolean named = !key.isEmpty() && uri.contains(key);
+                    String all = named ? uri.replace(key, key.replaceAll("[0-9]", "?")) : uri;
+                    Dataset.of(run.herd(), all, context.plugins().schemes())
+                            .map(it ->
+                                    DatasetWrite.unknown(
+                                            it, Periods.of(named ? key : ""), run.scenario(), sink))
+                            .ifPresent(it -> apply(it, event));
+                });
     }
 }
