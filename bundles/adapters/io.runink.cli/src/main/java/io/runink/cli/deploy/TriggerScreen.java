@@ -22,6 +22,7 @@ final class TriggerScreen {
         Trigger trigger = deployed.deployment().trigger();
         News news = deployed.moments().news();
         List<String> lines = new ArrayList<>();
+
         for (String dataset : trigger.datasets()) {
             String run = news.published().get(dataset);
             PartitionSet partitions = news.knownBacklog().published().get(dataset);
@@ -37,7 +38,9 @@ final class TriggerScreen {
                     "Waits for "
                             + dataset
                             + (run == null
-                                    ? ": not published since its last run"
+                                    ? (pending(news, dataset)
+                                            ? ": its last change has yet to be processed"
+                                            : ": not published since its last run")
                                     : ": published by run " + run));
         }
         for (Trigger.Arrival arrival : trigger.arrivals()) {
@@ -98,6 +101,14 @@ final class TriggerScreen {
             lines.add("Further partitions of %s that wait: %d.".formatted(name, others));
         }
         return lines;
+    }
+
+    /** The event has become a run that is due, so it is no longer among the publications. */
+    private static boolean pending(News news, String dataset) {
+        Backlog backlog = news.knownBacklog();
+        return (backlog.reasons().containsKey("") && news.cause().contains(dataset))
+                || backlog.due().keySet().stream().anyMatch(it -> it.contains(dataset))
+                || backlog.changes().stream().anyMatch(it -> it.dataset().equals(dataset));
     }
 
     private static String text(PartitionSet keys) {

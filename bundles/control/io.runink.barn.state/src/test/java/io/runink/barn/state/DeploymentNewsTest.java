@@ -7,6 +7,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.CallHook;
 import io.runink.api.barn.BarnCommand.EndRun;
 import io.runink.api.barn.BarnCommand.PutDeployment;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Freshness;
@@ -14,6 +15,7 @@ import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.DatasetTraits;
@@ -24,6 +26,7 @@ import io.runink.barn.state.testing.Samples;
 import io.runink.support.run.DatasetTriggers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -94,6 +97,41 @@ final class DeploymentNewsTest {
                                 .anyMatch(
                                         it -> DatasetTriggers.fires(it, awaited, Schemes.RELEASED)))
                 .isEqualTo(same);
+    }
+
+    @Test
+    void aSinkThatAddsNoRowsCountsOnlyTogetherWithAChangedOne() {
+        deploy("both", List.of("json:///out/a", "json:///out/b"));
+        append("r1", 0, "file:///out/a");
+        assertThat(news("settle")).isEqualTo(News.NONE);
+        append("r2", 0, "file:///out/b");
+        assertThat(news("both")).isEqualTo(News.NONE);
+
+        append("r3", 2, "file:///out/a");
+        append("r4", 0, "file:///out/b");
+        assertThat(news("settle").published()).containsValue("r3");
+        assertThat(news("both").published()).hasSize(2);
+    }
+
+    @Test
+    void olderNodesReceiveNoBacklog() {
+        deploy("both", List.of("json:///out/a", "json:///out/b"));
+        BarnImage image = barn.image();
+        append("r1", 0, "file:///out/a");
+        RunRecord run = Objects.requireNonNull(barn.image().runs().get("r1"));
+        BarnRecord ended =
+                new BarnRecord.RunEnded(
+                        "r1", RunStatus.COMPLETED, Objects.requireNonNull(run.report()));
+        BarnImage before = Replay.replay(image, 1, new BarnRecord.RunOpened(run));
+        for (boolean backlogs : List.of(true, false)) {
+            List<BarnRecord> records =
+                    new DatasetEvents(
+                                    Schemes.RELEASED,
+                                    (on, it) -> Replay.replay(on, 1, it),
+                                    backlogs)
+                            .fired(List.of(ended), before);
+            assertThat(FormatVersion.of(records) == FormatVersion.THIRTEENTH).isEqualTo(backlogs);
+        }
     }
 
     @Test
@@ -243,7 +281,29 @@ final class DeploymentNewsTest {
         end(run, status, output);
     }
 
+    private void append(String run, long rows, String output) {
+        RunOrigin origin =
+                new RunOrigin(
+                        "",
+                        "",
+                        "",
+                        "/",
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        null,
+                        new TreeMap<>(Map.of("/adding", "*")),
+                        "");
+        barn.submit(
+                new BarnCommand.OpenRun(
+                        run, "farm", "Readings", "sha256:d", List.of(), Samples.START, origin));
+        end(run, RunStatus.COMPLETED, output, rows);
+    }
+
     private void end(String run, RunStatus status, String output) {
+        end(run, status, output, 3);
+    }
+
+    private void end(String run, RunStatus status, String output, long rows) {
         long token = barn.submit(Samples.assign(run));
         if (status == RunStatus.COMPLETED) {
             barn.submit(Samples.commit(run, token));
@@ -261,7 +321,7 @@ final class DeploymentNewsTest {
                                 sample.isolation(),
                                 sample.rows(),
                                 List.of(),
-                                List.of(new RunReport.Output("out", output, 3, 30, "00ff")),
+                                List.of(new RunReport.Output("out", output, rows, 30, "00ff")),
                                 sample.dlq(),
                                 12,
                                 List.of())));

@@ -3,6 +3,7 @@ package io.runink.control.partition;
 import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
@@ -12,7 +13,11 @@ import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.TriggerInputs;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
+import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.Plugins;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetRecords;
 import io.runink.support.partition.DeploymentDatasets;
 import io.runink.support.partition.Producers;
 import io.runink.support.run.DatasetTriggers;
@@ -91,6 +96,22 @@ public final class DeploymentInputs {
         }
     }
 
+    /** The Barn evicts old runs, but the record of a table still shows that one has written it. */
+    static boolean recorded(Producers.Missing input, BarnImage image, Schemes schemes) {
+        Producers.Producer producer = input.producer();
+        return producer != null
+                && input.partition().isEmpty()
+                && DatasetUri.file(input.uri()).isEmpty()
+                && DatasetRecords.of(image)
+                        .in(producer.deployment().herd())
+                        .anyMatch(it ->
+                                it.changes().stream()
+                                                .anyMatch(change ->
+                                                        change.cause() == DatasetChange.Cause.RUN)
+                                        && DatasetOverlap.exists(
+                                                it.uri(), producer.output().pattern(), schemes));
+    }
+
     private record View(DeploymentDatasets datasets, Producers producers, BarnImage image)
             implements TriggerInputs {
 
@@ -113,6 +134,7 @@ public final class DeploymentInputs {
         public Optional<String> missing(String partition) {
             return producers
                     .missing(PartitionKey.parse(partition).orElse(null))
+                    .filter(it -> !recorded(it, image, datasets.schemes()))
                     .findFirst()
                     .map(it -> it.text(datasets.deployment().herd()));
         }

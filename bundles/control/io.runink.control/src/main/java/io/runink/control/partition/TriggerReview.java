@@ -1,6 +1,7 @@
 package io.runink.control.partition;
 
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Deployments;
@@ -9,6 +10,7 @@ import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.Problem;
+import io.runink.api.files.Glob;
 import io.runink.api.herd.Herd;
 import io.runink.control.error.ControlError;
 import io.runink.support.partition.DeploymentDatasets;
@@ -70,6 +72,9 @@ public record TriggerReview(
                             warnings.addAll(ofPartitions(reader, producers));
                             producers
                                     .missing(null)
+                                    .filter(input ->
+                                            !DeploymentInputs.recorded(
+                                                    input, before, reader.schemes()))
                                     .forEach(input -> examine(reader, input, warnings, waits));
                         });
             }
@@ -113,8 +118,13 @@ public record TriggerReview(
         }
         for (Trigger.Arrival arrival : trigger.arrivals()) {
             List<DeploymentDatasets.Input> own = reader.inputsOf(arrival);
-            if ((own.isEmpty() ? reader.inputs() : own)
-                    .stream().noneMatch(it -> it.window().named())) {
+            // A single file has the same name for all partitions.
+            boolean single =
+                    Glob.firstWildcard(arrival.uri()) < 0
+                            && arrival.uri().matches(".*/[^/]+\\.\\w+");
+            if (single
+                    || (own.isEmpty() ? reader.inputs() : own)
+                            .stream().noneMatch(it -> it.window().named())) {
                 warnings.add(
                         undetermined(
                                 deployment,
@@ -180,7 +190,9 @@ public record TriggerReview(
         Producer producer = input.producer();
         if (producer == null
                 || reader.deployment().trigger().datasets().stream()
-                        .anyMatch(it -> DatasetTriggers.fires(input.uri(), it, reader.schemes()))) {
+                        .anyMatch(it ->
+                                DatasetTriggers.fires(
+                                        PartitionKey.pattern(input.uri()), it, reader.schemes()))) {
             return;
         }
         Deployment other = producer.deployment();
@@ -211,7 +223,11 @@ public record TriggerReview(
         }
         Optional<ZonedDateTime> next =
                 triggers.next(other.key(), trigger, now, 1).stream().findFirst();
-        if (trigger.continuous().isEmpty()
+        boolean together =
+                !trigger.datasets().isEmpty()
+                        && reader.deployment().trigger().datasets().containsAll(trigger.datasets());
+        if (!together
+                && trigger.continuous().isEmpty()
                 && trigger.stale() == null
                 && next.filter(it -> it.toInstant().isBefore(now.plus(SOON))).isEmpty()) {
             waits.add(

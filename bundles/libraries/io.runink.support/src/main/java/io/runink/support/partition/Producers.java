@@ -182,7 +182,11 @@ public final class Producers {
         Optional<Missing> awaited =
                 of(input).stream()
                         .findFirst()
-                        .map(it -> new Missing(uri, it, first(it, input, partition)));
+                        .map(it ->
+                                new Missing(
+                                        partition == null ? input.uri() : uri,
+                                        it,
+                                        first(it, input, partition)));
         // Any other file that is missing is an error, which the run reports.
         return awaited.or(() ->
                 Optional.of(new Missing(uri, null, ""))

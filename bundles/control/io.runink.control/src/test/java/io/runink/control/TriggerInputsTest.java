@@ -1,0 +1,334 @@
+package io.runink.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.runink.api.barn.BarnCommand;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Deployments;
+import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Rules;
+import io.runink.api.deploy.Settings;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.deploy.Triggers;
+import io.runink.api.error.Problem;
+import io.runink.api.herd.Herd;
+import io.runink.api.plan.ClusterImage.AgentCapacity;
+import io.runink.api.run.Priority;
+import io.runink.api.run.RunStatus;
+import io.runink.barn.state.testing.InMemoryBarn;
+import io.runink.barn.state.testing.Samples;
+import io.runink.control.partition.DeploymentInputs;
+import io.runink.control.partition.TriggerReview;
+import io.runink.support.partition.DeploymentDatasets;
+import io.runink.trigger.TriggersComponent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what triggered runs wait for, and the warnings about triggers and changed schedules. */
+final class TriggerInputsTest {
+
+    private static final Instant NOON = Instant.parse("2026-12-05T12:00:00Z");
+    private static final String TABLE = "store://db:5000/hits";
+
+    private final InMemoryBarn barn = new InMemoryBarn();
+    private final Triggers triggers = new TriggersComponent();
+    private final Map<String, Dag> dags = new HashMap<>();
+    private final DeploymentInputs inputs =
+            new DeploymentInputs(
+                    it -> Objects.requireNonNull(dags.get(it)),
+                    new StorePlugins(),
+                    triggers.partitions());
+
+    @BeforeEach
+    void createHerd() {
+        barn.submit(Samples.herd("farm"));
+    }
+
+    @Test
+    void aDayWaitsForOneHourOrWithCompleteForAllThatTheProducerHas() {
+        deploy(
+                deployment(
+                        "load",
+                        schedule("0 1-3 * * *", "Europe/Berlin"),
+                        Partition.HOUR,
+                        "csv://in.csv",
+                        "",
+                        TABLE,
+                        false));
+        Deployment any =
+                deployment(
+                        "any",
+                        on(TABLE, "Europe/Berlin"),
+                        Partition.DAY,
+                        TABLE,
+                        "d = '{day}'",
+                        "csv://a/{day}.csv",
+                        false);
+        Deployment all =
+                deployment(
+                        "all",
+                        on(TABLE, "Europe/Berlin"),
+                        Partition.DAY,
+                        TABLE,
+                        "d >= '{day}' and d < '{day+1}'",
+                        "csv://b/{day}.csv",
+                        true);
+        assertThat(missing(any, "2027-03-28"))
+                .contains("partition 2027-03-28T01 of deployment 'load'");
+
+        complete("load", "2027-03-28T01");
+        assertThat(missing(any, "2027-03-28")).isEmpty();
+        assertThat(missing(all, "2027-03-28"))
+                .as("the clocks skip 02:00")
+                .contains("2027-03-28T03");
+
+        complete("load", "2027-03-28T03");
+        assertThat(missing(all, "2027-03-28")).isEmpty();
+    }
+
+    @Test
+    void onlyAnInputThatSomethingProducesIsAwaited() {
+        Deployment mart =
+                deployment(
+                        "mart",
+                        on("store://db:5000/orders", "UTC"),
+                        Partition.NONE,
+                        TABLE,
+                        "",
+                        "csv://out.csv",
+                        false);
+        assertThat(missing(mart, "")).isEmpty();
+
+        deploy(
+                deployment(
+                        "load",
+                        schedule("every day at 06:00", "UTC"),
+                        Partition.NONE,
+                        "csv://in.csv",
+                        "",
+                        TABLE,
+                        false));
+        assertThat(missing(mart, "")).contains("deployment 'load'");
+        assertThat(review(mart).warnings()).isEmpty();
+        assertThat(review(mart).waits()).singleElement().asString().contains("2026-12-06T06:00Z");
+
+        barn.submit(new BarnCommand.PauseDeployment("farm", "load", true, NOON));
+        assertThat(review(mart).warnings()).map(Problem::code).containsExactly("RNK-CONTROL-048");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DAY, UTC, json:///w/raw/{day}.json, json://raw/{day}.json, ''",
+        "DAY, Europe/Berlin, json:///w/raw/{day}.json, json://raw/{day}.json, RNK-CONTROL-047",
+        "DAY, Europe/Berlin, store://db:5000/hits, store://db:5000/hits, ''",
+        "NONE, UTC, store://db:5000/hits, store://db:5000/hits, RNK-CONTROL-046"
+    })
+    void aDatasetTriggerWarnsOnlyIfItsPartitionIsInDoubt(
+            Partition unit, String zone, String awaited, String dataset, String code) {
+        deploy(
+                deployment(
+                        "load",
+                        schedule("every day", zone),
+                        unit,
+                        "csv://in.csv",
+                        "",
+                        dataset,
+                        false));
+        Deployment mart =
+                deployment(
+                        "mart",
+                        on(awaited, "UTC"),
+                        Partition.DAY,
+                        dataset,
+                        "",
+                        "csv://out/{day}.csv",
+                        false);
+        assertThat(codes(mart)).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "csv:///w/in/*.csv, csv://in/{day}.csv, ''",
+        "csv:///w/in/*/_SUCCESS, csv://in/{day}/*.csv, ''",
+        "csv:///w/in/*.csv, csv://in/*.csv, RNK-CONTROL-046",
+        "csv:///w/in/rates.csv, csv://in/{day}.csv, RNK-CONTROL-046"
+    })
+    void aFileTriggerWarnsUnlessTheNamesHaveKeys(String awaited, String source, String code) {
+        Trigger trigger =
+                new Trigger(
+                        "",
+                        "UTC",
+                        Duration.ZERO,
+                        List.of(),
+                        List.of(new Trigger.Arrival(awaited, Duration.ZERO)),
+                        "");
+        assertThat(
+                        codes(
+                                deployment(
+                                        "load",
+                                        trigger,
+                                        Partition.DAY,
+                                        source,
+                                        "",
+                                        "csv://out/{day}.csv",
+                                        false)))
+                .isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "every day at 23:59, UTC, DAY, every day at 00:00, UTC, DAY, partition 2026-12-05;",
+        "every day at 23:59, UTC, DAY, every day at 18:00, UTC, DAY, ''",
+        "every day at 06:00, UTC, DAY, every day at 05:00, UTC, DAY, ''",
+        "every day at 00:30, UTC, DAY, every day at 00:30, Pacific/Auckland, DAY, partition 2026-12-06;",
+        "every day at 23:59, UTC, DAY, every hour, UTC, HOUR, 2026-12-05T00 to 2026-12-05T12;",
+        "every hour, UTC, HOUR, every day at 06:00, UTC, DAY, partition 2026-12-05;",
+        "0 0 28 * *, UTC, MONTH, 0 0 1 * *, UTC, MONTH, partition 2026-12;"
+    })
+    void aNewScheduleReportsWhatItSkips(
+            String old,
+            String oldZone,
+            Partition oldUnit,
+            String next,
+            String zone,
+            Partition unit,
+            String skipped) {
+        deploy(
+                deployment(
+                        "load", schedule(old, oldZone), oldUnit, "csv://in.csv", "", TABLE, false));
+        Deployment changed =
+                deployment("load", schedule(next, zone), unit, "csv://in.csv", "", TABLE, false);
+        List<String> warnings = review(changed).warnings().stream().map(Problem::text).toList();
+        assertThat(warnings)
+                .hasSize(skipped.isEmpty() ? 0 : 1)
+                .allMatch(it -> it.startsWith("RNK-CONTROL-049") && it.contains(skipped));
+
+        deploy(changed);
+        assertThat(barn.image().automation().deployments().values())
+                .allMatch(it -> it.moments().news().knownBacklog().schedules().size() == 1);
+    }
+
+    @Test
+    void aDeploymentThatReturnsReportsThePartitionsSinceItsLastRun() {
+        Deployment load =
+                deployment(
+                        "load",
+                        schedule("every day", "UTC"),
+                        Partition.DAY,
+                        "csv://in.csv",
+                        "",
+                        TABLE,
+                        false);
+        deploy(load);
+        complete("load", "2026-12-02");
+        barn.submit(new BarnCommand.RemoveDeployment("farm", "load"));
+        assertThat(review(load).warnings())
+                .singleElement()
+                .extracting(Problem::message)
+                .asString()
+                .contains("2026-12-03 to 2026-12-05");
+    }
+
+    private String missing(Deployment reader, String partition) {
+        return inputs.of(reader, barn.image()).orElseThrow().missing(partition).orElse("");
+    }
+
+    private String codes(Deployment deployment) {
+        return review(deployment).warnings().stream()
+                .map(Problem::code)
+                .collect(Collectors.joining(" "));
+    }
+
+    private Deployments.Review review(Deployment deployment) {
+        Herd herd = Objects.requireNonNull(barn.image().herds().get("farm"));
+        return new TriggerReview(barn.image(), herd, inputs, triggers, NOON)
+                .of(List.of(deployment), Set.of())
+                .values()
+                .iterator()
+                .next();
+    }
+
+    private void deploy(Deployment deployment) {
+        barn.submit(new BarnCommand.PutDeployment(deployment, NOON));
+    }
+
+    private void complete(String deployment, String partition) {
+        barn.submit(Samples.enqueue(partition, deployment, new PartitionKey(partition), ""));
+        barn.submit(
+                Samples.commit(
+                        partition,
+                        barn.submit(
+                                new BarnCommand.PlaceRun(
+                                        partition,
+                                        new AgentCapacity(
+                                                "n1", Long.MAX_VALUE, Integer.MAX_VALUE)))));
+        barn.submit(Samples.end(partition, RunStatus.COMPLETED));
+    }
+
+    private static Trigger schedule(String text, String zone) {
+        return new Trigger(text, zone, Duration.ZERO);
+    }
+
+    private static Trigger on(String dataset, String zone) {
+        return new Trigger("", zone, Duration.ZERO, List.of(dataset), List.of(), "");
+    }
+
+    private Deployment deployment(
+            String name,
+            Trigger trigger,
+            Partition unit,
+            String source,
+            String where,
+            String sink,
+            boolean complete) {
+        String digest = "sha256:" + dags.size();
+        dags.put(
+                digest,
+                new Dag(
+                        Dag.FORMAT,
+                        name,
+                        "",
+                        new TreeMap<>(Map.of(DeploymentDatasets.COMPLETE, complete ? "0" : "")),
+                        List.of(),
+                        List.of(
+                                new Node.Source(
+                                        "source",
+                                        source,
+                                        "C",
+                                        true,
+                                        new TreeMap<>(Map.of("where", List.of(where)))),
+                                new Node.Sink("sink", sink, "C")),
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>()));
+        Rules rules = new Rules(Rules.Late.ALL, Rules.Overlap.WAIT, null, Priority.LIVE, "", unit);
+        return new Deployment(
+                "farm",
+                name,
+                name,
+                digest,
+                trigger,
+                rules,
+                "n1",
+                "/w",
+                new TreeMap<>(),
+                new TreeMap<>(),
+                null,
+                "",
+                Settings.NONE);
+    }
+}
