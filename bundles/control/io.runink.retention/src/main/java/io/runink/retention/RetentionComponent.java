@@ -1,5 +1,9 @@
 package io.runink.retention;
 
+import io.runink.support.run.QueueExpiry;
+import io.runink.api.command.ServiceLookup;
+import io.runink.api.evolution.Kept;
+import java.time.Duration;
 import io.runink.api.barn.Barn;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.command.Retention;
@@ -121,6 +125,7 @@ public final class RetentionComponent implements Retention {
             @Reference HomeReplica replica,
             @Reference NodeLink link,
             @Reference IndexedCatalog catalog,
+            @Reference ServiceLookup lookup,
             Map<String, ?> properties) {
         sweeper =
                 new Sweeper(
@@ -130,6 +135,11 @@ public final class RetentionComponent implements Retention {
                         link::leads,
                         kernel.server() ? null : kernel.home().resolve("run/swept"),
                         InstantSource.system());
+        sweeper.expiry(files ->
+                lookup.await(QueueExpiry.class, Duration.ofSeconds(30))
+                        .orElseThrow(
+                                () -> new IllegalStateException("the quarantine service is absent"))
+                        .expiring(files));
         configure(properties);
     }
 

@@ -1,5 +1,6 @@
 package io.runink.retention;
 
+import io.runink.support.run.QueueExpiry;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.SharedSettings;
@@ -70,6 +71,7 @@ final class Sweeper implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("retention").factory());
     private volatile Map<RetainedDirectory, RetentionLimits> bounds = Map.of();
     private volatile @Nullable Barn barn;
+    private volatile QueueExpiry expiry = _ -> {};
     private long due = System.nanoTime();
 
     /** Whether the current sweep has deleted files. */
@@ -108,6 +110,11 @@ final class Sweeper implements AutoCloseable {
         if (changed) {
             worker.execute(this::sweep);
         }
+    }
+
+    /** Sets the service that must learn of expired rejected rows before they are deleted. */
+    void expiry(QueueExpiry listener) {
+        expiry = listener;
     }
 
     void barn(Barn store) {
@@ -310,6 +317,14 @@ final class Sweeper implements AutoCloseable {
     }
 
     private void delete(RetainedDirectory kind, List<Stored> old) {
+        if (kind == RetainedDirectory.QUARANTINE && !old.isEmpty()) {
+            try {
+                expiry.expiring(old.stream().map(Stored::name).toList());
+            } catch (RuninkException | IllegalStateException e) {
+                LOG.warn("expired rejected rows will be deleted later: {}", e.getMessage());
+                return;
+            }
+        }
         int deleted = 0;
         for (List<Stored> batch :
                 old.stream()

@@ -1,5 +1,27 @@
 package io.runink.quarantine;
 
+import io.runink.dataset.LostChanges;
+import io.runink.service.quarantine.QuarantineService.OpenRows;
+import io.runink.support.run.QueueExpiry;
+import io.runink.service.quarantine.QuarantineService.QuarantineSummary;
+import io.runink.service.quarantine.QuarantineService.ReplayResult;
+import io.runink.service.quarantine.QuarantineService.DiscardResult;
+import io.runink.service.quarantine.QuarantineService.ReplayScope;
+import io.runink.service.preview.BucketQueues;
+import io.runink.service.quarantine.QuarantineService.WithdrawRequest;
+import io.runink.service.quarantine.QuarantineService.SubmittedReplay;
+import io.runink.service.quarantine.QuarantineService.FixResult;
+import io.runink.service.quarantine.QuarantineService.RejectedRowsQuery;
+import java.util.Collection;
+import io.runink.service.quarantine.QuarantineService.SummaryQuery;
+import io.runink.service.quarantine.QuarantineService.ErasedRows;
+import io.runink.dataset.DatasetChange;
+import io.runink.service.quarantine.QuarantineService.ReplayRequest;
+import io.runink.service.quarantine.QuarantineService.DiscardRequest;
+import io.runink.service.quarantine.QuarantineService.QuarantinePage;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.service.quarantine.QuarantineService.RepairRequest;
+import io.runink.service.quarantine.QuarantineService.WithdrawResult;
 import io.runink.api.access.Action;
 import io.runink.api.access.Principal;
 import io.runink.api.error.Problem;
@@ -46,9 +68,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Finds the run among those that the caller may read, and delegates. */
-@Component(service = {QuarantineService.class, KeyTracking.class, ForwardingService.class})
+@Component(
+        service = {
+            QuarantineService.class,
+            KeyTracking.class,
+            QueueExpiry.class,
+            ForwardingService.class
+        })
 public final class DefaultQuarantineService
-        implements QuarantineService, KeyTracking, ForwardingService {
+        implements QuarantineService, KeyTracking, QueueExpiry, ForwardingService {
 
     private final Services services;
     private final QueueStorage storage;
@@ -77,7 +105,7 @@ public final class DefaultQuarantineService
 
     @Override
     public List<OpenRows> openRows(Caller caller) {
-        return counter(caller, new SummaryQuery(null, "", "", "", "", false)).openRows();
+        return counter(caller, new SummaryQuery(null, "", "", "", "", false)).openRows(_ -> true);
     }
 
     private QuarantineCounter counter(Caller caller, SummaryQuery query) {
@@ -128,6 +156,35 @@ public final class DefaultQuarantineService
         ServiceContext context =
                 new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
         return new KeySearch(context, storage, queues, run, local, warnings);
+    }
+
+    @Override
+    public void expiring(Collection<String> files) {
+        Caller platform = Caller.remote(Principal.OWNER, services.kernel());
+        ServiceContext context = new ServiceContext(services, platform);
+        Set<String> names = Set.copyOf(files);
+        if (!context.platformBarn().recordsDatasets()
+                || names.stream().noneMatch(it -> it.endsWith(".jsonl"))) {
+            return;
+        }
+        counter(platform, new SummaryQuery(null, "", "", "", "", false))
+                .openRows(it ->
+                        names.contains(it.run() + ".jsonl") && BucketQueues.directory(it).isEmpty())
+                .stream()
+                .filter(it -> it.rows() > 0)
+                .forEach(open ->
+                        new DatasetChangeLog(context)
+                                .record(
+                                        open.run(),
+                                        dag ->
+                                                LostChanges.sinks(
+                                                        dag,
+                                                        context.plugins(),
+                                                        it ->
+                                                                open.step().isEmpty()
+                                                                        || open.step().equals(it),
+                                                        Set.of()),
+                                        DatasetChange.Cause.LOST_CHANGE));
     }
 
     private ReplayPlan plan(ServiceContext context, RepairRequest request) {

@@ -1,5 +1,10 @@
 package io.runink.refresh;
 
+import io.runink.service.refresh.RefreshService.DatasetStatus;
+import io.runink.service.refresh.RefreshService.RefreshResult;
+import io.runink.service.refresh.RefreshService.RefreshRequest;
+import io.runink.service.refresh.RefreshService.RefreshOutcome;
+import io.runink.api.secret.SecretProvider;
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.deploy.Triggers;
@@ -70,7 +75,8 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
                         services,
                         services.lazy(Triggers.class),
                         services.lazy(QuarantineService.class),
-                        services.lazy(ErasureLog.class));
+                        services.lazy(ErasureLog.class),
+                        services.lazy(SecretProvider.class));
         if (services.kernel().server()) {
             background.execute(
                     new StateMonitor(

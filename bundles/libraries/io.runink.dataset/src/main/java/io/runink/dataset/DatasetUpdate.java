@@ -16,8 +16,17 @@ public sealed interface DatasetUpdate {
     /** Stores contents, before any record refers to them. */
     record Contents(List<Content> contents) implements DatasetUpdate {}
 
-    /** Records what a run has read, and adds its layers before any of its rows is visible. */
-    record Begin(List<Read> reads, List<DatasetWrite> writes) implements DatasetUpdate {}
+    /**
+     * Records what a run has read, and adds its layers before any of its rows is visible.
+     *
+     * @param losing the sinks that lack {@link LostChanges} once the run has completed
+     */
+    record Begin(List<Read> reads, List<DatasetWrite> writes, List<String> losing)
+            implements DatasetUpdate {
+        public Begin(List<Read> reads, List<DatasetWrite> writes) {
+            this(reads, writes, List.of());
+        }
+    }
 
     /** Records that the task of a run has finished these writes, or has stopped writing. */
     record End(List<DatasetWrite> writes) implements DatasetUpdate {}

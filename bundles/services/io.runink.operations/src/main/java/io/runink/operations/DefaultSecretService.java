@@ -1,5 +1,24 @@
 package io.runink.operations;
 
+import io.runink.dataset.Periods;
+import io.runink.service.access.SecretService.SecretQuery;
+import io.runink.service.access.SecretService.Detokenize;
+import io.runink.service.access.SecretService.RemovedSecret;
+import io.runink.dataset.Form;
+import io.runink.dataset.DatasetRecords;
+import io.runink.servicekit.history.StoredDatasets;
+import io.runink.api.barn.BarnCommand.PutSecret;
+import io.runink.service.access.SecretService.RotateSecrets;
+import io.runink.service.access.SecretService.DetokenizedValues;
+import io.runink.dataset.DatasetRecord;
+import io.runink.service.access.SecretService.RotatedSecrets;
+import io.runink.dataset.DatasetChange;
+import io.runink.service.access.SecretService.SecretSummary;
+import io.runink.api.access.Action;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.service.access.SecretService.SecretList;
+import io.runink.service.access.SecretService.SecretName;
+import io.runink.api.secret.SecretProvider;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.secret.SecretStore;
@@ -31,22 +50,59 @@ public final class DefaultSecretService implements SecretService, ForwardingServ
 
     private final Services services;
     private final Supplier<SecretStore> store;
+    private final Supplier<SecretProvider> provider;
     private final Supplier<Forwarder> forwarder;
 
     @Activate
     public DefaultSecretService(@Reference Services services) {
         this.services = services;
         this.store = services.lazy(SecretStore.class);
+        this.provider = services.lazy(SecretProvider.class);
         this.forwarder = services.lazy(Forwarder.class);
     }
 
     @Override
     public SecretSummary put(Caller caller, PutSecret request) {
         String herd = herd(caller, request.herd());
+        recordChange(caller, herd, request.name(), request.value());
         return new SecretSummary(
                 herd,
                 request.name(),
                 store.get().put(caller.who(), herd, request.name(), request.value()));
+    }
+
+    /**
+     * Logs the end of a secret in the datasets that it has masked. A worker cannot open the secret
+     * and logs nothing; the fingerprints of the rows still show the change.
+     */
+    private void recordChange(Caller caller, String herd, String name, byte[] next) {
+        ServiceContext context = new ServiceContext(services, caller);
+        Barn barn = context.platformBarn();
+        if (!barn.recordsDatasets()
+                || !barn.image().governance().vault(herd).secrets().containsKey(name)
+                || !context.may(Action.SECRET_WRITE, herd)) {
+            return;
+        }
+        DatasetChangeLog log = new DatasetChangeLog(context);
+        String old = log.fingerprint(provider.get(), herd, name);
+        if (old.isEmpty() || old.equals(Form.Mask.fingerprint(barn.id(), next))) {
+            return;
+        }
+        DatasetRecords records = StoredDatasets.read(context);
+        log.record(
+                records.in(herd)
+                        .filter(it ->
+                                it.layers().stream()
+                                        .flatMap(layer ->
+                                                records.content(layer.content()).columns().stream())
+                                        .flatMap(column -> column.forms().stream())
+                                        .flatMap(form -> form.masks().stream())
+                                        .anyMatch(mask -> mask.key().equals(name)))
+                        .map(DatasetRecord::dataset)
+                        .toList(),
+                Periods.ALL,
+                DatasetChange.Cause.REPLACED_SECRET,
+                name);
     }
 
     @Override
@@ -76,6 +132,7 @@ public final class DefaultSecretService implements SecretService, ForwardingServ
     @Override
     public RemovedSecret remove(Caller caller, SecretName request) {
         String herd = herd(caller, request.herd());
+        recordChange(caller, herd, request.name(), new byte[0]);
         barn(caller).submit(new BarnCommand.RemoveSecret(herd, request.name()));
         return new RemovedSecret(herd, request.name());
     }

@@ -1,5 +1,9 @@
 package io.runink.agent.commit;
 
+import io.runink.dataset.WeakLayer;
+import io.runink.api.error.Problem;
+import io.runink.agent.error.AgentError;
+import io.runink.dataset.LostChanges;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
@@ -42,6 +46,7 @@ public final class DatasetRecorder {
     private final Assignment assignment;
     private final Barn barn;
     private final SecretProvider secrets;
+    private final Plugins plugins;
     private final boolean enabled;
     private final Supplier<PipelineUse> pipeline;
     private final Bindings bindings;
@@ -65,6 +70,7 @@ public final class DatasetRecorder {
         this.assignment = assignment;
         this.barn = barn;
         this.secrets = secrets;
+        this.plugins = plugins;
         this.records = DatasetRecords.of(image);
         RunOrigin origin = run.origin();
         this.enabled =
@@ -127,8 +133,13 @@ public final class DatasetRecorder {
      *
      * @param fromStart whether an incremental source has read all of its rows
      * @param deleting the sinks that follow deletes and have received their complete dataset
+     * @param resumed the sources whose bookmarks the run moves
      */
-    public String commit(RunReport report, Predicate<String> fromStart, Set<String> deleting)
+    public String commit(
+            RunReport report,
+            Predicate<String> fromStart,
+            Set<String> deleting,
+            Set<String> resumed)
             throws InterruptedException {
         if (!enabled) {
             return "";
@@ -138,13 +149,58 @@ public final class DatasetRecorder {
                         report.steps().stream()
                                 .anyMatch(it -> it.step().equals(node) && it.rejected() > 0);
 
-        DatasetUpdate update =
+        Dag dag = use().dag();
+        Set<String> losing =
+                report.rows().quarantined() == 0 || LostChanges.retained(dag)
+                        ? Set.of()
+                        : LostChanges.sinks(dag, plugins, rejecting, resumed);
+        DatasetUpdate.Begin update =
                 begin(
                         new RunUse.Extent(
                                 assignment.replay() != null, fromStart, deleting, rejecting),
-                        it -> mayChange(it, report));
+                        it -> losing.contains(it.name()) || mayChange(it, report));
         storeContents();
-        return update.text();
+        return new DatasetUpdate.Begin(update.reads(), update.writes(), List.copyOf(losing)).text();
+    }
+
+    /** Warns of the stored rows that the run leaves with weaker masks than it applies. */
+    public List<Problem> weakMasks(Predicate<String> fromStart, Set<String> deleting) {
+        if (!enabled) {
+            return List.of();
+        }
+        RunUse.Extent extent =
+                new RunUse.Extent(assignment.replay() != null, fromStart, deleting, _ -> false);
+        List<Problem> warnings = new ArrayList<>();
+        for (Node.Sink sink : use().dag().nodes(Node.Sink.class).toList()) {
+            use().write(sink, extent)
+                    .flatMap(it -> remaining(sink, it))
+                    .ifPresent(it ->
+                            warnings.add(
+                                    AgentError.WEAK_MASK.problem(
+                                            "earlier rows of sink '"
+                                                    + sink.name()
+                                                    + "' "
+                                                    + it.problem(),
+                                            "run 'runi refresh --herd "
+                                                    + assignment.plan().herd()
+                                                    + "'")));
+        }
+        return warnings;
+    }
+
+    private Optional<WeakLayer> remaining(Node.Sink sink, DatasetWrite write) {
+        boolean overwrites =
+                write.rewrite() == DatasetWrite.Rewrite.ALL
+                        || write.rewrite() == DatasetWrite.Rewrite.ROWS;
+        return records.find(write.dataset().id()).stream()
+                .filter(record ->
+                        record.layers().stream()
+                                .anyMatch(it -> !it.content().equals(write.content())))
+                .flatMap(it -> WeakLayer.of(records, it, use().content(sink)).stream())
+                .filter(it ->
+                        it.acceptance() == null && it.layer().pipeline().equals(write.pipeline()))
+                .filter(it -> !overwrites || !it.layer().periods().minus(write.periods()).none())
+                .findFirst();
     }
 
     /** A sink that follows deletes can change its table without writing a row. */

@@ -59,6 +59,7 @@ public enum AgentError implements ErrorCode.Declared {
     NO_IDENTITY("RNK-AGENT-091", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     CHANGE_LOG("RNK-AGENT-120", ErrorType.USER, ExitStatus.RUN_FAILED),
     CHANGES_FILTERED("RNK-AGENT-121", ErrorType.USER, ExitStatus.FINDINGS),
+    WEAK_MASK("RNK-AGENT-130", ErrorType.USER, ExitStatus.DONE),
     ROLE_DENIED("RNK-AGENT-092", ErrorType.USER, ExitStatus.REFUSED),
     TOKEN_SERVICE("RNK-AGENT-093", ErrorType.EXTERNAL, ExitStatus.RUN_FAILED);
 

@@ -291,6 +291,9 @@ public final class RunSupervisor implements Runnable {
 
     /** Runs both phases of the commit. */
     private void commit(List<RunRecord.Publication> publications) throws InterruptedException {
+        if (commit.visible()) {
+            warnings.addAll(datasets.weakMasks(bookmarks::fromStart, coverage.complete()));
+        }
         RunReport known = report(RunStatus.COMMITTING, List.of()).withoutRuleTimes();
         commit.commit(
                 publications,
@@ -306,7 +309,11 @@ public final class RunSupervisor implements Runnable {
 
     private String used(RunReport report) throws InterruptedException {
         return commit.visible()
-                ? datasets.commit(report, bookmarks::fromStart, coverage.complete())
+                ? datasets.commit(
+                        report,
+                        bookmarks::fromStart,
+                        coverage.complete(),
+                        bookmarks.moved(processes.reached()).keySet())
                 : "";
     }
 

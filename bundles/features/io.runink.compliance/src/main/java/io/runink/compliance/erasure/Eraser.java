@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.api.contract.Contract;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
@@ -64,6 +65,7 @@ final class Eraser {
     private final KeySearch keySearch;
     private final OutputFiles files;
     private final Runnable fence;
+    private final ErasedDatasets changes;
 
     /** Files that could not be searched or changed. */
     private final List<Erasure.Left> unchanged = new ArrayList<>();
@@ -98,6 +100,7 @@ final class Eraser {
         this.keySearch = new KeySearch(context, datasets.search(), key);
         this.files = new OutputFiles(context.caller(), datasets.removal());
         this.erasure = erasure;
+        this.changes = new ErasedDatasets(context, all, erasure.id());
     }
 
     /**
@@ -108,7 +111,11 @@ final class Eraser {
      */
     Erasure run(Set<String> before) {
         try {
-            // An interrupted attempt may have left staged copies.
+            // An interrupted attempt may have deleted rows, and may have left staged copies.
+            changes.found(
+                    Stream.concat(erasure.removals().stream(), erasure.staged().stream())
+                            .map(it -> DatasetName.of(Path.of(it.file())))
+                            .toList());
             commit();
             SubjectValueSearch search =
                     new SubjectValueSearch(context, datasets, key, all.readers());
@@ -156,15 +163,39 @@ final class Eraser {
 
     private TableFindings tables(SubjectRows rows) {
         fence.run();
+        // Only a count shows beforehand which tables the deletion will change.
+        found(rows.searchTables(false));
         TableFindings tables = rows.searchTables(true);
+        found(tables);
         tables.results()
                 .forEach((table, it) ->
                         deleted(new Erasure.Deleted("table", table.dataset().uri(), it.deleted())));
         return tables;
     }
 
+    private void found(TableFindings tables) {
+        changes.found(
+                tables.results().entrySet().stream()
+                        .filter(it ->
+                                it.getValue().rows() + it.getValue().deleted() > 0
+                                        && it.getKey().held().isEmpty())
+                        .map(it -> it.getKey().dataset())
+                        .toList());
+    }
+
+    /** Returns the files and tables with rows that a rebuild would not have. */
+    private static List<DatasetName> erasable(SubjectRows rows) {
+        return rows.locations().stream()
+                .filter(it -> !it.rejected() && it.held().isEmpty())
+                .map(Location::dataset)
+                .toList();
+    }
+
     private List<Erasure.Left> left(TableFindings tables) throws IOException {
         SubjectRows rows = tables.into(find());
+        changes.found(erasable(rows));
+        changes.unsearched(rows.unsearched().keySet(), context.plugins().schemes());
+        changes.finish(key, erasable(rows), rows.unsearched().keySet());
         boolean held = rows.locations().stream().anyMatch(it -> !it.held().isEmpty());
         deleted(
                 new PrintedOutput(context, all)
@@ -215,6 +246,7 @@ final class Eraser {
 
     /** Rewrites outputs without the rows, and returns whether any changed. */
     private boolean outputs(SubjectRows rows, PersonalValues words) throws IOException {
+        changes.found(erasable(rows));
         List<Removal> copies = new ArrayList<>();
         for (Location location : rows.locations()) {
             // A file has one staged copy at a time; the next round finds its remaining rows.

@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.api.access.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Node;
@@ -215,7 +216,9 @@ public final class Suppressions {
                                     .toList();
                     lifted.forEach(it -> log().save(it.lifting(approved)));
                     Set<String> ids = lifted.stream().map(Erasure::id).collect(Collectors.toSet());
+                    ErasedDatasets.lifted(context, erasure.herd(), id);
                     change(erasure.herd(), keys -> keys.only(it -> !ids.contains(it)));
+                    ErasedDatasets.lifted(context, erasure.herd(), id);
                 });
     }
 

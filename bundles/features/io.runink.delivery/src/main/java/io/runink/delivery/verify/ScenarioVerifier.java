@@ -1,5 +1,13 @@
 package io.runink.delivery.verify;
 
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.Periods;
+import java.time.Instant;
+import io.runink.dataset.DatasetRecords;
+import io.runink.service.run.RunFilter;
+import io.runink.dataset.DatasetChange;
+import io.runink.support.run.RunAttributes;
+import io.runink.dataset.PipelineUse;
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -61,6 +69,7 @@ public final class ScenarioVerifier {
     private final RunRequest request;
     private final TargetComparison comparison;
     private final Dag dag;
+    private final Bindings bindings;
     private final Dag bound;
     private final ComparedDags dags;
     private final Set<String> hidden;
@@ -78,15 +87,15 @@ public final class ScenarioVerifier {
         this.request = request;
         this.dag = request.archive().dag();
         Herd herd = context.platformBarn().image().herds().get(dag.herd());
-        this.bound =
+        this.bindings =
                 Bindings.of(
                                 Objects.requireNonNullElseGet(herd, () -> Herd.named("default")),
                                 dag,
                                 request.parameters(),
                                 request.inputs(),
                                 request.outputs())
-                        .partitioned(request.partition(), request.zone())
-                        .effective(dag);
+                        .partitioned(request.partition(), request.zone());
+        this.bound = bindings.effective(dag);
         this.dags = new ComparedDags(dag, context.plugins());
         this.hidden = PersonalColumns.hidden(List.of(dag));
         boolean listed =
@@ -94,7 +103,14 @@ public final class ScenarioVerifier {
                         || context.may(Action.RUN_OUTPUT, dag.herd());
         this.comparison =
                 new TargetComparison(
-                        new PastRuns(context), request, dags, hidden, limit, unmasked, listed);
+                        new PastRuns(context),
+                        request,
+                        dags,
+                        hidden,
+                        this::losing,
+                        limit,
+                        unmasked,
+                        listed);
     }
 
     /** Verifies the sinks with the given names; all if there is no name. */
@@ -134,6 +150,38 @@ public final class ScenarioVerifier {
             }
         }
         return all.stream().map(it -> Objects.requireNonNull(results.get(it.name()))).toList();
+    }
+
+    /**
+     * Returns whether a sink has lost a change, and was neither copied again nor accepted since.
+     */
+    private boolean losing(Node.Sink sink) {
+        DatasetRecords records = DatasetRecords.of(context.platformBarn().image());
+        DatasetRecord record =
+                new PipelineUse(dag.herd(), dag, bindings, request.workspace(), context.plugins())
+                        .dataset(sink)
+                        .flatMap(it -> records.find(it.id()))
+                        .orElse(null);
+        Periods periods = Periods.of(request.partition());
+        Instant lost =
+                record == null
+                        ? null
+                        : record.latest(DatasetChange.Cause.LOST_CHANGE, periods)
+                                .map(DatasetChange::until)
+                                .orElse(null);
+        return record != null
+                && lost != null
+                && record.latest(DatasetChange.Cause.ACCEPTANCE, periods)
+                        .filter(it -> it.until().isAfter(lost))
+                        .isEmpty()
+                && new PastRuns(context)
+                        .latest(
+                                RunFilter.COMPLETED
+                                        .ofPipeline(dag.herd(), dag.scenario())
+                                        .withoutInternal()
+                                        .from(lost),
+                                it -> RunAttributes.of(it.origin()).restarts())
+                        .isEmpty();
     }
 
     private void compareAll(List<SinkTarget> targets, Path scratch) throws IOException {

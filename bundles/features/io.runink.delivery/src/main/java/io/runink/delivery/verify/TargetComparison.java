@@ -1,5 +1,6 @@
 package io.runink.delivery.verify;
 
+import java.util.function.Predicate;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
@@ -31,6 +32,7 @@ import java.util.TreeSet;
  *
  * @param request an ordinary run of the scenario
  * @param hidden the personal columns
+ * @param losing whether a sink lacks rejected changes that are not retained
  * @param listed whether the caller may see values, rather than only counts
  */
 record TargetComparison(
@@ -38,6 +40,7 @@ record TargetComparison(
         RunRequest request,
         ComparedDags dags,
         Set<String> hidden,
+        Predicate<Node.Sink> losing,
         int limit,
         boolean unmasked,
         boolean listed) {
@@ -74,8 +77,13 @@ record TargetComparison(
         }
         List<String> gaps = gaps(counts, unread, unseen);
         notes.addAll(0, gaps);
+        boolean lost = counts.rejected() > 0 && losing.test(target.sink);
+        if (lost) {
+            notes.add(
+                    "the target lacks rejected changes that are not retained; correct their rows in the source, and run 'runi refresh'");
+        }
         TargetVerdict verdict =
-                counts.differences() > 0
+                counts.differences() > 0 || lost
                         ? TargetVerdict.DIFFERENT
                         : gaps.isEmpty() ? TargetVerdict.SAME : TargetVerdict.UNVERIFIED;
         return new VerifiedTarget(

@@ -1,5 +1,6 @@
 package io.runink.quarantine.queue;
 
+import java.util.function.Predicate;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -61,9 +62,9 @@ public final class QuarantineCounter {
     }
 
     /** Returns the open rows of each selected run, by the node that rejected them. */
-    public List<OpenRows> openRows() {
+    public List<OpenRows> openRows(Predicate<RunRecord> wanted) {
         List<OpenRows> open = new ArrayList<>();
-        for (RunRecord run : rejecting()) {
+        for (RunRecord run : rejecting().stream().filter(wanted).toList()) {
             OpenRowCounter counter = new OpenRowCounter(run, queue(run));
             try {
                 open.addAll(

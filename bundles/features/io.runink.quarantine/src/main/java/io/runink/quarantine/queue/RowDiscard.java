@@ -1,5 +1,11 @@
 package io.runink.quarantine.queue;
 
+import java.util.HashSet;
+import io.runink.servicekit.history.DatasetChangeLog;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import io.runink.dataset.DatasetChange;
+import io.runink.api.dag.Reachability;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
@@ -45,8 +51,35 @@ public record RowDiscard(RejectingRun rejecting) {
                     "no selected row of run '" + run + "' has a correction that later runs apply",
                     "see 'runi quarantine show " + run + "'");
         }
+        Set<String> sources = new HashSet<>();
+        rejecting
+                .queue()
+                .read(
+                        it -> rows.contains(it),
+                        rows.last(),
+                        row -> {
+                            sources.add(row.letter().source());
+                            return true;
+                        });
+        recordWithdrawal(sources);
         submit(rejecting.resolutions().withdrawing(RowSet.of(rows), Instant.now()));
+        recordWithdrawal(sources);
         return new WithdrawResult(run, rejecting.run().herd(), rows.size());
+    }
+
+    /** The record outlasts the queue. A correction applies to all outputs of its source. */
+    private void recordWithdrawal(Set<String> sources) {
+        new DatasetChangeLog(rejecting.context())
+                .record(
+                        rejecting.run(),
+                        dag ->
+                                dag.nodes(Node.Sink.class)
+                                        .map(Node::name)
+                                        .filter(it ->
+                                                !Collections.disjoint(
+                                                        Reachability.upstream(dag, it), sources))
+                                        .collect(Collectors.toSet()),
+                        DatasetChange.Cause.WITHDRAWN_CORRECTION);
     }
 
     private void submit(RowSet rows, String reason) {

@@ -1,5 +1,9 @@
 package io.runink.refresh.rerun;
 
+import io.runink.dataset.Periods;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.Dataset;
 import java.util.function.Predicate;
 import io.runink.refresh.state.Branch;
 import io.runink.api.access.Action;
@@ -77,6 +81,7 @@ public final class Refresh {
     private final Instant planned = Instant.now();
 
     private final Set<List<String>> accepted = new HashSet<>();
+    private final Map<Dataset, String> acceptedDatasets = new HashMap<>();
     private final Map<Acceptances, Instant> acceptances = new HashMap<>();
 
     /** Plans a refresh. */
@@ -108,8 +113,7 @@ public final class Refresh {
         for (Job job : snapshot.states().keySet()) {
             Rerun rerun = reruns.get(job);
             boolean uncorrectable =
-                    selection.contains(job.key())
-                            && snapshot.state(job).cause() == JobState.Cause.UNCORRECTABLE;
+                    selection.contains(job.key()) && snapshot.state(job).needsUser();
             if (rerun != null || uncorrectable || accepted.contains(job.key())) {
                 job.latest().ifPresent(it -> earlierRuns.add(it.run()));
                 steps.put(job.key(), rerun == null ? withoutRun(job) : planned(job, rerun));
@@ -123,7 +127,9 @@ public final class Refresh {
     }
 
     private void assumeAccepted() {
-        for (Job job : new RefreshScope(context, snapshot).acceptedBy(request)) {
+        List<Job> jobs = new RefreshScope(context, snapshot).acceptedBy(request);
+        acceptedDatasets.putAll(Acceptances.datasets(jobs, snapshot));
+        for (Job job : jobs) {
             accepted.add(job.key());
             acceptances.put(Acceptances.of(job), planned);
         }
@@ -134,6 +140,13 @@ public final class Refresh {
     public void accept() {
         acceptances.keySet().forEach(it -> context.require(Action.RUN_RELEASE, it.herd()));
         synchronized (reader) {
+            acceptedDatasets.forEach((it, reference) ->
+                    new DatasetChangeLog(context)
+                            .record(
+                                    List.of(it),
+                                    Periods.ALL,
+                                    DatasetChange.Cause.ACCEPTANCE,
+                                    reference));
             acceptances.forEach((it, time) ->
                     context.barn().submit(it.adding(time, context.platformBarn().image())));
         }
@@ -150,7 +163,10 @@ public final class Refresh {
         boolean acceptable =
                 snapshot.state(job).missed().stream()
                         .anyMatch(rows ->
-                                !rows.imminent() && (!rows.correctable() || !caution.isEmpty()));
+                                !rows.imminent()
+                                        && (!rows.correctable()
+                                                || !caution.isEmpty()
+                                                || outcome == RefreshOutcome.BLOCKED));
         return new RefreshStep(
                 it.herd(),
                 it.scenario(),
@@ -171,7 +187,7 @@ public final class Refresh {
         return !job.superseded()
                 || job.footprint().step() != null
                 || state.due()
-                || state.cause() == JobState.Cause.UNCORRECTABLE
+                || state.needsUser()
                 || accepted.contains(job.key())
                 || started.contains(job.key());
     }
@@ -283,7 +299,8 @@ public final class Refresh {
      * Consent to one append does not cover that.
      */
     private void allowReread(Job job) {
-        if (snapshot.state(job).cause() == JobState.Cause.REPAIR_BEHIND_BOOKMARK
+        JobState.Cause cause = snapshot.state(job).cause();
+        if ((cause == JobState.Cause.REPAIR_BEHIND_BOOKMARK || cause == JobState.Cause.LOST_CHANGE)
                 && !job.footprint().appends()
                 && rereads.add(job.key())) {
             started.remove(job.key());
@@ -398,7 +415,7 @@ public final class Refresh {
         if (errors.containsKey(job.key()) || run.filter(it -> !it.error().isEmpty()).isPresent()) {
             outcome = RefreshOutcome.FAILED;
             reason = errors.getOrDefault(job.key(), reason);
-        } else if (state.cause() == JobState.Cause.UNCORRECTABLE) {
+        } else if (state.needsUser()) {
             outcome = RefreshOutcome.BLOCKED;
             reason = state.reason();
         } else if (!state.pending() && run.isEmpty() && accepted.contains(job.key())) {

@@ -1,5 +1,14 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.DatasetRecord;
+import java.util.HashMap;
+import java.util.Set;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.WeakLayer;
+import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import java.util.Map;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.json.Json;
@@ -31,12 +40,25 @@ public record Acceptances(String herd, String name) {
         return of(job.definition(), job.footprint());
     }
 
-    /** Also returns the entries of its earlier definitions, so that a deployment loses none. */
-    static Stream<Acceptances> all(Job job) {
-        return Stream.concat(
-                        Stream.of(of(job)),
-                        job.versions.stream().map(it -> of(it.runs().definition(), it.footprint())))
-                .distinct();
+    /**
+     * Adds the stored times to a job, also those of its earlier definitions, so that a deployment
+     * loses none.
+     *
+     * @param known the times that were found for other partitions
+     */
+    static void addTo(Job job, BarnImage image, Map<List<Object>, List<Instant>> known) {
+        BiConsumer<RunDefinition, Footprint> add =
+                (it, footprint) ->
+                        job.accepted.addAll(
+                                known.computeIfAbsent(
+                                        List.of(
+                                                it.herd(),
+                                                it.scenario(),
+                                                it.deployment(),
+                                                Job.consumer(it, footprint)),
+                                        _ -> of(it, footprint).times(image)));
+        add.accept(job.definition(), job.footprint());
+        job.versions.forEach(it -> add.accept(it.runs().definition(), it.footprint()));
     }
 
     private static Acceptances of(RunDefinition it, Footprint footprint) {
@@ -48,6 +70,37 @@ public record Acceptances(String herd, String name) {
                         .formatted(
                                 URLEncoder.encode(it.scenario(), StandardCharsets.UTF_8),
                                 digest.substring(0, DIGEST_CHARS)));
+    }
+
+    /** Returns the datasets whose rows an acceptance of jobs covers, with its reference in each. */
+    public static Map<Dataset, String> datasets(List<Job> jobs, StateSnapshot snapshot) {
+        Map<Dataset, List<WeakLayer>> layers = new HashMap<>();
+        Set<Dataset> kept = new HashSet<>();
+        for (Job job : jobs) {
+            for (Branch branch : job.branches) {
+                branch.footprint.outputs().stream()
+                        .filter(_ -> snapshot.state(branch).acceptable())
+                        .flatMap(it ->
+                                snapshot
+                                        .graph()
+                                        .records
+                                        .of(job.definition(), job.footprint(), it)
+                                        .stream())
+                        .map(DatasetRecord::dataset)
+                        .forEach(dataset -> {
+                            layers.computeIfAbsent(dataset, _ -> new ArrayList<>())
+                                    .addAll(branch.history.weak());
+                            if (!branch.history.weak().stream()
+                                    .allMatch(it -> StoredRowRules.wasReread(job, it))) {
+                                kept.add(dataset);
+                            }
+                        });
+            }
+        }
+        Map<Dataset, String> references = new HashMap<>();
+        layers.forEach(
+                (it, weak) -> references.put(it, WeakLayer.reference(weak, !kept.contains(it))));
+        return references;
     }
 
     /** Returns the times, oldest first. */

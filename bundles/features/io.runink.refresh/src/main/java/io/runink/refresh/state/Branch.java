@@ -51,21 +51,23 @@ public final class Branch {
     }
 
     /** Groups the outputs of a job. A job without outputs has one branch with all of its inputs. */
-    static List<Branch> of(Job job, Writes writes) {
+    static List<Branch> of(Job job, Writes writes, RecordedChanges records) {
         Footprint whole = job.footprint();
         if (whole.outputs().isEmpty()) {
             return List.of(
                     new Branch(job, List.of(), whole.inputs(), OutputHistory.withoutOutputs(job)));
         }
+        Map<String, OutputHistory.Kept> kept = OutputHistory.kept(job, records);
         Map<Key, List<Footprint.Output>> groups = new LinkedHashMap<>();
         for (Footprint.Output output : whole.outputs()) {
             Key key =
                     new Key(
                             output.route().inputs(),
                             output.effect(),
+                            output.route().mirrors(),
                             output.partitioned(),
                             job.shared == null ? "" : output.node(),
-                            OutputHistory.of(job, output, writes));
+                            OutputHistory.of(job, output, writes, records, kept));
             groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(output);
         }
         List<Branch> branches = new ArrayList<>();
@@ -84,6 +86,7 @@ public final class Branch {
     private record Key(
             Route.Inputs inputs,
             WriteEffect effect,
+            boolean mirrors,
             boolean partitioned,
             String node,
             OutputHistory history) {}

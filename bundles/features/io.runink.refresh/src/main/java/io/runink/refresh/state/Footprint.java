@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstHour the first hour that its partition or a placeholder denotes; empty for none
  * @param lastHour likewise, the last hour
  * @param task the node of a task that can report parts; null for none
+ * @param shape null if its DAG is no longer stored
  */
 public record Footprint(
         List<Input> inputs,
@@ -44,7 +45,32 @@ public record Footprint(
         boolean stepUsesPartition,
         String firstHour,
         String lastHour,
-        Node.@Nullable Source task) {
+        Node.@Nullable Source task,
+        @Nullable PipelineShape shape) {
+
+    /** Describes datasets without their DAG. */
+    Footprint(
+            List<Input> inputs,
+            List<Output> outputs,
+            @Nullable WorkflowStep step,
+            boolean unsafeTask,
+            boolean approval,
+            boolean stepUsesPartition,
+            String firstHour,
+            String lastHour,
+            Node.@Nullable Source task) {
+        this(
+                inputs,
+                outputs,
+                step,
+                unsafeTask,
+                approval,
+                stepUsesPartition,
+                firstHour,
+                lastHour,
+                task,
+                null);
+    }
 
     /**
      * A dataset that a source or a task reads.
@@ -224,7 +250,7 @@ public record Footprint(
             Dag compiled,
             Map<String, Route> routes) {
         return new FootprintResolver(
-                        context, definition, new PipelineShape(definition, compiled, routes))
+                        context, definition, new PipelineShape(context, definition, compiled))
                 .footprint();
     }
 
@@ -239,7 +265,8 @@ public record Footprint(
                 stepUsesPartition,
                 firstHour,
                 lastHour,
-                task);
+                task,
+                shape);
     }
 
     Optional<Output> output(String uri) {

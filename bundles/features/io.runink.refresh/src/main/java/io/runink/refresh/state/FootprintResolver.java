@@ -70,7 +70,8 @@ final class FootprintResolver {
                 keys.stream().anyMatch(key -> SourceRoles.fillsStep(shape.compiled, dag, key)),
                 hours.isEmpty() ? "" : hours.getFirst(),
                 hours.isEmpty() ? "" : hours.getLast(),
-                task == null || task.builtIn() ? null : task.source());
+                task == null || task.builtIn() ? null : task.source(),
+                shape);
     }
 
     private List<Footprint.Input> inputs() {

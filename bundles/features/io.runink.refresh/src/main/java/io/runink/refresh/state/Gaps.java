@@ -37,10 +37,33 @@ final class Gaps {
     private final Map<Branch, Set<Period>> rewritten = new HashMap<>();
 
     private final PartitionMatcher partitions;
+    final Erasures erasures;
 
     Gaps(JobGraph graph) {
         partitions = graph.partitions;
-        graph.orderedBranches().forEach(it -> add(it, graph.edges(it)));
+        erasures = new Erasures(graph);
+        for (Branch branch : graph.orderedBranches()) {
+            addStored(branch, new StoredRowRules(branch, graph));
+            add(branch, graph.edges(branch));
+        }
+    }
+
+    /** Lost and suppressed rows are missing like rejected ones, so their arrival is a repair. */
+    private void addStored(Branch branch, StoredRowRules rules) {
+        erasures.add(branch)
+                .forEach(it -> missed.computeIfAbsent(branch, _ -> new ArrayList<>()).add(it));
+        for (MissedRows rows : rules.missed()) {
+            if (rows.kind() == MissedRows.Kind.WEAK_MASK) {
+                addMissed(branch, rows, new Period(rows.gap().until(), rows.gap().until()));
+            } else {
+                addMissed(branch, rows, rows.gap());
+                entry(gaps, branch).add(rows.gap());
+            }
+        }
+        Instant lifted = rules.lifted();
+        if (!branch.footprint.hasBookmark() && branch.job.firstRead().isBefore(lifted)) {
+            entry(gaps, branch).add(new Period(RunGroup.NEVER, branch.job.firstBuildAfter(lifted)));
+        }
     }
 
     /** Returns the gaps of an input. */

@@ -76,6 +76,9 @@ public final class Job {
     /** Whether its pipeline has built a later partition. */
     boolean past;
 
+    /** The partition with the newest code of its pipeline. Manual partitions keep their own. */
+    Job newest = this;
+
     /** When its pipeline first began to build a later partition. */
     Instant overtaken = Instant.MAX;
 
@@ -84,6 +87,9 @@ public final class Job {
 
     /** When users accepted its outputs despite missed rows. */
     final NavigableSet<Instant> accepted = new TreeSet<>();
+
+    /** The time of an acceptance that is only planned; {@link StateRules#OPEN} for none. */
+    Instant accepting = StateRules.OPEN;
 
     /** Whether the Barn lists its partition as complete, even if the history has no run of it. */
     boolean complete;
@@ -117,7 +123,9 @@ public final class Job {
     /** The runs that built the outputs of its last completed run. */
     List<String> attempts = List.of();
 
-    /** The ID of an erasure that its reported outputs predate; empty for none. */
+    /**
+     * The ID of an erasure without dataset records that its reported outputs predate; else empty.
+     */
     String erasure = "";
 
     @Nullable RunRecord held;

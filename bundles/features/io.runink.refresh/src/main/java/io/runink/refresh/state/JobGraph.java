@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.DatasetChange;
 import java.util.function.Function;
 import java.util.IdentityHashMap;
 import java.util.Objects;
@@ -55,6 +56,7 @@ public final class JobGraph {
     }
 
     private final Schemes schemes;
+    final RecordedChanges records;
     private final Writes writes;
     final PartitionMatcher partitions = new PartitionMatcher();
     private final List<Job> awaiting;
@@ -69,10 +71,11 @@ public final class JobGraph {
 
     private final Map<Job, Set<Job>> appenders = new HashMap<>();
 
-    JobGraph(List<Job> jobs, Schemes schemes) {
+    JobGraph(List<Job> jobs, Schemes schemes, RecordedChanges records) {
+        this.records = records;
         this.schemes = schemes;
         writes = new Writes(jobs, schemes);
-        jobs.forEach(it -> it.branches = Branch.of(it, writes));
+        jobs.forEach(it -> it.branches = Branch.of(it, writes, records));
         jobs.stream().filter(it -> it.replaced).forEach(it -> partlyReplaced.add(it.workflowKey()));
         workflows =
                 jobs.stream()
@@ -219,7 +222,8 @@ public final class JobGraph {
                                         job,
                                         List.of(write.output()),
                                         List.of(),
-                                        OutputHistory.of(job, write.output(), writes)));
+                                        OutputHistory.of(
+                                                job, write.output(), writes, records, Map.of())));
     }
 
     private Optional<Edge> edge(Job reader, Footprint.Input input, Writes.Write write) {
@@ -284,6 +288,11 @@ public final class JobGraph {
 
     List<Edge> edges(Branch branch) {
         return branchEdges.getOrDefault(branch, List.of());
+    }
+
+    /** Returns the changes outside runs of an input of a branch. */
+    List<DatasetChange> changes(Branch branch, Footprint.Input input) {
+        return records.of(branch.job.definition(), branch.footprint, input);
     }
 
     /** Returns the inputs whose files can outdate a branch. Its job does not write them. */

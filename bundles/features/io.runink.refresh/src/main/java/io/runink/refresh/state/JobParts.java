@@ -1,5 +1,11 @@
 package io.runink.refresh.state;
 
+import java.util.Collection;
+import io.runink.api.lineage.DatasetName;
+import java.util.function.Predicate;
+import java.time.Instant;
+import java.util.Objects;
+import io.runink.service.provenance.Erasure;
 import io.runink.api.deploy.TimeWindow;
 import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
@@ -52,6 +58,57 @@ final class JobParts {
                 job.retired |= job.replaced;
             }
         }
+    }
+
+    /**
+     * Marks the tasks that built their parts before an erasure that no dataset record has, because
+     * an earlier release took part in it.
+     *
+     * @param since when the records begin
+     * @param started returns when a run was queued
+     */
+    static void markErased(
+            List<Job> jobs,
+            List<Erasure> erasures,
+            Instant since,
+            Function<String, Instant> started,
+            Schemes schemes) {
+        Set<String> latest =
+                jobs.stream()
+                        .filter(it -> !it.past && !it.retired)
+                        .flatMap(it -> it.reported.stream())
+                        .collect(Collectors.toSet());
+        for (Erasure erasure : erasures) {
+            Instant approved = erasure.approved();
+            if (approved == null || !approved.isBefore(since)) {
+                continue;
+            }
+            Instant applied = Objects.requireNonNullElse(erasure.finished(), approved);
+            // If partitions report the same tables, only the latest has to rebuild them.
+            jobs.stream()
+                    .filter(it ->
+                            !it.reported.isEmpty() && !(it.past && latest.containsAll(it.reported)))
+                    .filter(it ->
+                            it.read().isBefore(applied)
+                                    || it.attempts.stream().map(started).anyMatch(applied::isAfter))
+                    .filter(it ->
+                            erasure.left().stream()
+                                            .map(Erasure.Left::dataset)
+                                            .anyMatch(names(it.reported, schemes))
+                                    || erasure.deleted().stream()
+                                            .map(Erasure.Deleted::file)
+                                            .anyMatch(names(it.footprint().read(), schemes)))
+                    .forEach(it -> it.erasure = erasure.id());
+        }
+    }
+
+    private static Predicate<String> names(Collection<String> uris, Schemes schemes) {
+        return uris.stream()
+                        .flatMap(it -> DatasetName.of(it).stream())
+                        .flatMap(it -> Stream.concat(Stream.of(it), it.aliases(schemes).stream()))
+                        .map(DatasetName::uri)
+                        .collect(Collectors.toSet())
+                ::contains;
     }
 
     /** Returns whether a renamed or moved scenario has since built all outputs of a job. */

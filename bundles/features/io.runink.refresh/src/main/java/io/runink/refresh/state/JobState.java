@@ -27,14 +27,18 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         ROWS_MISSING(DatasetState.INCOMPLETE),
         /** It has missed rows that only a user can correct. */
         UNCORRECTABLE(DatasetState.INCOMPLETE),
+        /** Likewise, and they have weaker masks than it now applies. */
+        UNMASKED(DatasetState.OUTDATED),
         UPSTREAM_MISSING(DatasetState.INCOMPLETE),
         NEVER_BUILT(DatasetState.INCOMPLETE),
         UPSTREAM(DatasetState.OUTDATED),
         DEFINITION(DatasetState.OUTDATED),
         INPUT(DatasetState.OUTDATED),
-        /** An input has gained repaired rows. */
+        /** An input was repaired or erased, or its own rows must be masked again. */
         REPAIR(DatasetState.OUTDATED),
-        /** Likewise, and a bookmark may have passed them, so all rows must be read again. */
+        /** It lacks rejected changes that are not retained, so all rows must be read again. */
+        LOST_CHANGE(DatasetState.INCOMPLETE),
+        /** A bookmark may have passed repaired rows, so all rows must be read again. */
         REPAIR_BEHIND_BOOKMARK(DatasetState.OUTDATED),
         FAILURE(DatasetState.FAILED);
 
@@ -76,13 +80,16 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         missed.sort(MissedRows.NEWEST_FIRST);
         return new JobState(
                 worst.cause,
-                worst.cause == Cause.UNCORRECTABLE ? uncorrectable(missed).reason : worst.reason,
+                worst.needsUser() ? uncorrectable(missed).reason : worst.reason,
                 missed);
     }
 
     static JobState uncorrectable(List<MissedRows> open) {
         return new JobState(
-                Cause.UNCORRECTABLE, MissedRows.reasons(open) + ", which a refresh cannot correct");
+                open.stream().anyMatch(it -> it.kind() == MissedRows.Kind.WEAK_MASK)
+                        ? Cause.UNMASKED
+                        : Cause.UNCORRECTABLE,
+                MissedRows.reasons(open) + ", which a refresh cannot correct");
     }
 
     public DatasetState state() {
@@ -91,7 +98,12 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
 
     /** Returns whether the job or one that it depends on must run. */
     public boolean pending() {
-        return cause != Cause.NONE && cause != Cause.ROWS_MISSING && cause != Cause.UNCORRECTABLE;
+        return cause != Cause.NONE && cause != Cause.ROWS_MISSING && !needsUser();
+    }
+
+    /** Returns whether only a user can correct or accept its rows. */
+    public boolean needsUser() {
+        return cause == Cause.UNCORRECTABLE || cause == Cause.UNMASKED;
     }
 
     /** Returns whether its next regular run would meet rows that it has already read. */
@@ -104,6 +116,7 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
      */
     public boolean needsReread() {
         return cause == Cause.REPAIR_BEHIND_BOOKMARK
+                || cause == Cause.LOST_CHANGE
                 || (cause == Cause.FAILURE
                         && imminent()
                         && missed.stream().allMatch(MissedRows::correctable));

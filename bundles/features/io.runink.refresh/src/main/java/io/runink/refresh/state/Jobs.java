@@ -286,6 +286,7 @@ final class Jobs {
                 .values()
                 .forEach(it -> {
                     markOvertaken(it);
+                    markNewest(it);
                     it.stream()
                             .filter(job -> job.footprint().sharesBookmark())
                             .collect(Collectors.groupingBy(Jobs::consumer))
@@ -301,6 +302,18 @@ final class Jobs {
     private static void shareBookmarks(List<Job> pipeline) {
         BookmarkUse use = BookmarkUse.of(pipeline);
         pipeline.forEach(it -> it.shared = use);
+    }
+
+    private static void markNewest(List<Job> pipeline) {
+        List<Job> manual =
+                pipeline.stream().filter(it -> it.deployed().isEmpty() && !it.retired).toList();
+        manual.stream()
+                .max(Comparator.comparing(Job::read))
+                .ifPresent(newest ->
+                        manual.stream()
+                                .filter(it ->
+                                        !it.definition().dag().equals(newest.definition().dag()))
+                                .forEach(it -> it.newest = newest));
     }
 
     private static void markOvertaken(List<Job> pipeline) {

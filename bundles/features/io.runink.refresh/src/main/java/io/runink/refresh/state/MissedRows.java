@@ -22,7 +22,27 @@ public record MissedRows(
         boolean correctable,
         boolean imminent,
         Instant reread,
-        Instant accepted) {
+        Instant accepted,
+        Kind kind) {
+
+    /** What is wrong with the rows. */
+    public enum Kind {
+        /** They lack a change of an input. */
+        PASSED,
+        /** They lack a change that was rejected. */
+        LOST,
+        WEAK_MASK
+    }
+
+    MissedRows(
+            Period period,
+            String reason,
+            boolean correctable,
+            boolean imminent,
+            Instant reread,
+            Instant accepted) {
+        this(period, reason, correctable, imminent, reread, accepted, Kind.PASSED);
+    }
 
     static final Comparator<MissedRows> NEWEST_FIRST =
             Comparator.comparing((MissedRows it) -> it.period().until()).reversed();

@@ -1,5 +1,17 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.Layer;
+import io.runink.dataset.ErasureChanges;
+import io.runink.dataset.WriteEffect;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import io.runink.dataset.DatasetRecord;
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import java.util.HashMap;
+import io.runink.dataset.WeakLayer;
+import io.runink.dataset.DatasetChange;
 import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.stream.Stream;
@@ -18,11 +30,47 @@ import io.runink.service.quarantine.QuarantineService.OpenRows;
  * @param replays the periods from the rejection of such rows to the end of their replay
  * @param withdrawn when a user last withdrew a correction of its rows
  * @param obsolete why it is not what its job's definition produces; empty if it is
+ * @param changes the changes of its partition outside runs
+ * @param combinedUntil the time before which its record no longer lists single erasures
+ * @param overtaken whether a later partition replaces the same dataset, and so is responsible for
+ *     it
+ * @param weak its rows with weaker masks than its job now applies
+ * @param kept the models of its task from which it derives and that the last run did not replace
  */
 record OutputHistory(
-        List<OpenRows> rejections, Set<Period> replays, Instant withdrawn, String obsolete) {
+        List<OpenRows> rejections,
+        Set<Period> replays,
+        Instant withdrawn,
+        String obsolete,
+        List<DatasetChange> changes,
+        Instant combinedUntil,
+        boolean overtaken,
+        List<WeakLayer> weak,
+        Set<Kept> kept) {
 
-    static OutputHistory of(Job job, Footprint.Output output, Writes writes) {
+    /**
+     * A model that has rows from before the last run of its task.
+     *
+     * @param since its oldest rows were read after this time
+     * @param erasures those that have left rows in it
+     */
+    record Kept(Instant since, Route.Inputs inputs, Set<String> erasures) {
+
+        /** Returns whether it may have rows that were erased from an input, or else in the task. */
+        boolean mayHave(String erasure, Instant applied, Footprint.@Nullable Input input) {
+            return since.isBefore(applied)
+                    && (input == null
+                            ? erasures.contains(erasure)
+                            : !inputs.among(List.of(input)).isEmpty());
+        }
+    }
+
+    static OutputHistory of(
+            Job job,
+            Footprint.Output output,
+            Writes writes,
+            RecordedChanges records,
+            Map<String, Kept> kept) {
         List<OpenRows> rejections = new ArrayList<>();
         Instant withdrawn = RunGroup.NEVER;
         for (Job.Rejection it : job.rejections) {
@@ -43,8 +91,102 @@ record OutputHistory(
                 repairs(job, version, output).forEach(replays::add);
             }
         }
+        Optional<DatasetRecord> record = records.of(job.definition(), job.footprint(), output);
+        List<DatasetChange> changes = RecordedChanges.changes(record, output.hours());
+        withdrawn =
+                changes.stream()
+                        .filter(it -> it.cause() == DatasetChange.Cause.WITHDRAWN_CORRECTION)
+                        .map(DatasetChange::until)
+                        .reduce(withdrawn, RunGroup::later);
+        boolean overtaken =
+                job.past
+                        && !output.partitioned()
+                        && output.effect() != WriteEffect.REPLACE_PART
+                        && (output.effect() == WriteEffect.REPLACE
+                                || job.reported.contains(output.uri()))
+                        && writes.writtenByLatest(output.uri());
         return new OutputHistory(
-                rejections, replays, withdrawn, Obsolescence.of(job, output, writes));
+                rejections,
+                replays,
+                withdrawn,
+                Obsolescence.of(job, output, writes),
+                changes,
+                record.map(ErasureChanges::combinedUntil).orElse(RunGroup.NEVER),
+                overtaken,
+                record.filter(_ -> !overtaken && !job.retired)
+                        .map(it -> weak(job, output, it, writes, records))
+                        .orElse(List.of()),
+                kept.entrySet().stream()
+                        .filter(it ->
+                                it.getKey().equals(output.uri())
+                                        || output.route().models().contains(it.getKey()))
+                        .map(Map.Entry::getValue)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static List<WeakLayer> weak(
+            Job job,
+            Footprint.Output output,
+            DatasetRecord record,
+            Writes writes,
+            RecordedChanges records) {
+        Footprint newest = job.newest.footprint();
+        boolean same =
+                !job.newest.equals(job)
+                        && records.of(job.definition(), newest, output)
+                                .filter(record::equals)
+                                .isPresent();
+        return records
+                .weakLayers(job.definition(), same ? newest : job.footprint(), output, record)
+                .stream()
+                // A task that has run again may or may not have replaced its table.
+                .filter(it -> !(it.layer().residual() && output.effect() == WriteEffect.UNKNOWN))
+                .filter(it -> !(job.past && it.layer().periods().all()))
+                .filter(it ->
+                        it.layer().pipeline().equals(job.definition().scenario())
+                                || writes.of(output.uri()).stream()
+                                        .noneMatch(other ->
+                                                !other.job().retired
+                                                        && other.job()
+                                                                .definition()
+                                                                .scenario()
+                                                                .equals(it.layer().pipeline())))
+                .toList();
+    }
+
+    /** Returns the models that the last run of a task has not replaced, by their URIs. */
+    static Map<String, Kept> kept(Job job, RecordedChanges records) {
+        Map<String, Kept> kept = new HashMap<>();
+        if (job.reported.isEmpty()) {
+            return kept;
+        }
+        Instant read = job.read();
+        for (Footprint.Output output : job.footprint().outputs()) {
+            records.of(job.definition(), job.footprint(), output)
+                    .ifPresent(record ->
+                            record.layers().stream()
+                                    .filter(it ->
+                                            job.reported.contains(output.uri())
+                                                    && it.from().isBefore(read))
+                                    .map(Layer::from)
+                                    .min(Comparator.naturalOrder())
+                                    .ifPresent(since ->
+                                            kept.put(
+                                                    output.uri(),
+                                                    new Kept(
+                                                            since,
+                                                            output.route().inputs(),
+                                                            record.changes().stream()
+                                                                    .filter(it ->
+                                                                            it.cause()
+                                                                                    == DatasetChange
+                                                                                            .Cause
+                                                                                            .ERASURE)
+                                                                    .map(DatasetChange::reference)
+                                                                    .collect(
+                                                                            Collectors.toSet())))));
+        }
+        return kept;
     }
 
     /** Everything that happens to a job without outputs concerns its only branch. */
@@ -55,7 +197,12 @@ record OutputHistory(
                 job.corrections.stream()
                         .map(it -> it.rows().withdrawn())
                         .reduce(RunGroup.NEVER, RunGroup::later),
-                Obsolescence.of(job));
+                Obsolescence.of(job),
+                List.of(),
+                RunGroup.NEVER,
+                false,
+                List.of(),
+                Set.of());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.Map;
 import java.util.Deque;
 import java.util.HashSet;
@@ -22,17 +24,19 @@ final class PartRoutes {
     private final Map<String, String> identities = new HashMap<>();
 
     private final Map<String, Set<String>> reads = new HashMap<>();
-    private final Set<String> built = new HashSet<>();
+
+    /** The URIs of the outputs. */
+    private final Map<String, String> built = new HashMap<>();
 
     /** The inputs whose readers are known. Any other may reach every output. */
     private final Set<String> traced = new HashSet<>();
 
     private final Map<String, Route> byOutput = new HashMap<>();
-    private final Map<Set<String>, Route> byInputs = new HashMap<>();
+    private final Map<Set<String>, Route.Inputs> byInputs = new HashMap<>();
 
     PartRoutes(List<PartDatasets> reports, Set<String> outputs, Schemes schemes) {
         this.schemes = schemes;
-        outputs.forEach(it -> built.add(identity(it)));
+        outputs.forEach(it -> built.put(identity(it), it));
         Set<String> untraced = new HashSet<>();
         for (PartDatasets report : reports) {
             report.reads()
@@ -51,37 +55,44 @@ final class PartRoutes {
 
     Route of(String output) {
         return byOutput.computeIfAbsent(
-                identity(output),
-                it ->
-                        reads.containsKey(it)
-                                ? byInputs.computeIfAbsent(origins(it), this::route)
-                                : Route.UNKNOWN);
+                identity(output), it -> reads.containsKey(it) ? route(it) : Route.UNKNOWN);
     }
 
-    private Route route(Set<String> origins) {
+    private Route route(String output) {
+        Set<String> origins = upstream(output);
+        Set<String> models =
+                origins.stream()
+                        .flatMap(it -> Stream.ofNullable(built.get(it)))
+                        .collect(Collectors.toSet());
+        origins.removeIf(built::containsKey);
         return new Route(
                 Set.of(),
                 Set.of(),
+                false,
+                models,
                 "",
-                all ->
-                        all.stream()
-                                .filter(it ->
-                                        origins.contains(identity(it.uri()))
-                                                || !traced.contains(identity(it.uri())))
-                                .toList());
+                byInputs.computeIfAbsent(origins, this::inputs));
     }
 
-    private Set<String> origins(String output) {
+    private Route.Inputs inputs(Set<String> origins) {
+        return all ->
+                all.stream()
+                        .filter(it ->
+                                origins.contains(identity(it.uri()))
+                                        || !traced.contains(identity(it.uri())))
+                        .toList();
+    }
+
+    private Set<String> upstream(String output) {
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(output));
         while (!open.isEmpty()) {
             for (String input : reads.getOrDefault(open.pop(), Set.of())) {
-                if (seen.add(input) && built.contains(input)) {
+                if (seen.add(input) && built.containsKey(input)) {
                     open.push(input);
                 }
             }
         }
-        seen.removeIf(built::contains);
         return seen;
     }
 

@@ -1,5 +1,18 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.Content;
+import io.runink.dataset.Dataset;
+import java.util.function.Supplier;
+import io.runink.dataset.PipelineUse;
+import java.util.Optional;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.dataset.RunUse;
+import io.runink.api.plugin.Plugins;
+import io.runink.servicekit.context.ServiceContext;
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import io.runink.dataset.DatasetRecords;
+import java.nio.file.Path;
 import io.runink.api.run.Bindings;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.TimeWindow;
@@ -31,10 +44,25 @@ final class PipelineShape {
     private final boolean cumulative;
     private final Map<List<Object>, Window> windows = new HashMap<>();
 
+    private final Map<String, Optional<Dataset>> datasets = new HashMap<>();
+    private final Bindings bindings;
+    private final Supplier<PipelineUse> analysis;
+    private @Nullable PipelineUse use;
+
     /** Analyzes a definition whose partition is irrelevant. */
-    PipelineShape(RunDefinition definition, Dag compiled, Map<String, Route> routes) {
+    PipelineShape(ServiceContext context, RunDefinition definition, Dag compiled) {
+        Plugins plugins = context.plugins();
         this.compiled = compiled;
-        this.routes = routes;
+        this.routes = Route.of(compiled, definition.dag(), plugins);
+        this.bindings = definition.bindings();
+        this.analysis =
+                () ->
+                        new PipelineUse(
+                                definition.herd(),
+                                compiled,
+                                bindings,
+                                Path.of(definition.workspace()),
+                                plugins);
         this.open = definition.bindings().partitioned("").effective(compiled);
         String text = open.nodes().toString() + open.edges();
         this.cumulative = UPPER_BOUND.matcher(text).find() && !LOWER_BOUND.matcher(text).find();
@@ -48,6 +76,45 @@ final class PipelineShape {
                 it.workspace(),
                 it.bindings().partitioned(""),
                 it.partition().isEmpty());
+    }
+
+    private PipelineUse use() {
+        if (use == null) {
+            use = analysis.get();
+        }
+        return use;
+    }
+
+    /** Returns the dataset of a source or sink; empty for a task. */
+    Optional<Dataset> dataset(String node) {
+        return datasets.computeIfAbsent(
+                node,
+                _ ->
+                        open.nodes().stream()
+                                .filter(it -> it.name().equals(node))
+                                .findFirst()
+                                .flatMap(use()::dataset));
+    }
+
+    /** Returns the dataset that its task declares with placeholders, given a filled URI. */
+    Optional<Dataset> declared(String uri) {
+        return TaskNode.of(open).stream()
+                .flatMap(it ->
+                        Stream.concat(
+                                it.values(TaskNode.READS).stream(),
+                                it.values(TaskNode.WRITES).stream()))
+                .filter(it -> !PartitionKey.placeholders(it).isEmpty())
+                .flatMap(it -> use().dataset(it).stream())
+                .filter(it -> DatasetOverlap.exists(it.uri(), uri, open.schemes()))
+                .findFirst();
+    }
+
+    /** Returns what a sink would write now, from the rows of all partitions of its inputs. */
+    Optional<Content> content(String node, DatasetRecords records, UnaryOperator<String> secrets) {
+        return open.node(node) instanceof Node.Sink sink
+                ? Optional.of(
+                        new RunUse(use(), bindings.partitioned(""), records, secrets).content(sink))
+                : Optional.empty();
     }
 
     Route route(Node.Sink sink) {

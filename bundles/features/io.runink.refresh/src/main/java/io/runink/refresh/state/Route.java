@@ -21,12 +21,20 @@ import java.util.List;
  *
  * @param nodes the nodes whose rows can reach the output, including its own
  * @param related the nodes that receive rows from any source of the output
+ * @param mirrors whether it is a table that loses the rows which its input has lost
+ * @param models the outputs of the same task from which it derives
  * @param code a digest of the definitions of {@code nodes}; empty if it is unknown
  */
-record Route(Set<String> nodes, Set<String> related, String code, Inputs inputs) {
+record Route(
+        Set<String> nodes,
+        Set<String> related,
+        boolean mirrors,
+        Set<String> models,
+        String code,
+        Inputs inputs) {
 
     /** The route of an output that may depend on everything. */
-    static final Route UNKNOWN = new Route(Set.of(), Set.of(), "", all -> all);
+    static final Route UNKNOWN = new Route(Set.of(), Set.of(), false, Set.of(), "", all -> all);
 
     /** Selects the inputs of an output. Outputs with the same inputs share one instance. */
     interface Inputs {
@@ -63,10 +71,18 @@ record Route(Set<String> nodes, Set<String> related, String code, Inputs inputs)
                     new Route(
                             nodes,
                             related,
+                            mirrors(sink),
+                            Set.of(),
                             code(dag, digest, nodes),
                             new Sources(sources, references)));
         }
         return routes;
+    }
+
+    /** A history or a flag retains the values of deleted rows. */
+    private static boolean mirrors(Node.Sink sink) {
+        return List.of("merge").equals(sink.options().get("mode"))
+                && !sink.options().containsKey("deleted");
     }
 
     private static Set<String> names(Stream<Node.Source> sources) {

@@ -1,5 +1,10 @@
 package io.runink.refresh.state;
 
+import java.util.HashMap;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.dataset.DatasetRecords;
+import io.runink.api.secret.SecretProvider;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
@@ -30,7 +35,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -40,6 +44,7 @@ public final class StateReader {
     private final Supplier<Triggers> triggers;
     private final Supplier<QuarantineService> quarantine;
     private final Supplier<ErasureLog> erasures;
+    private final Supplier<SecretProvider> secrets;
 
     private final Footprints footprints = new Footprints();
     private final PartDatasets.Cache parts = new PartDatasets.Cache();
@@ -48,11 +53,13 @@ public final class StateReader {
             Services services,
             Supplier<Triggers> triggers,
             Supplier<QuarantineService> quarantine,
-            Supplier<ErasureLog> erasures) {
+            Supplier<ErasureLog> erasures,
+            Supplier<SecretProvider> secrets) {
         this.services = services;
         this.triggers = triggers;
         this.quarantine = quarantine;
         this.erasures = erasures;
+        this.secrets = secrets;
     }
 
     /** Evaluates all herds with the platform's rights, because one herd can feed another. */
@@ -76,16 +83,16 @@ public final class StateReader {
                         runs,
                         it -> footprints.of(context, it),
                         schemes);
-        addParts(context, jobs.all());
+        // While a cluster has older nodes, records would have to be derived for each evaluation.
+        DatasetRecords records =
+                context.platformBarn().recordsDatasets()
+                        ? StoredDatasets.read(context, image)
+                        : DatasetRecords.of(image);
+        addParts(context, jobs.all(), records.since().orElse(Instant.MAX));
         List<QuarantineService.OpenRows> rejected =
                 runs.isEmpty() ? List.of() : quarantine.get().openRows(context.caller());
         rejected.forEach(jobs::addRejected);
-        for (Job job : jobs.all()) {
-            if (job.footprint().hasBookmark()) {
-                Acceptances.all(job).forEach(it -> job.accepted.addAll(it.times(image)));
-                Optional.ofNullable(assumed.get(Acceptances.of(job))).ifPresent(job.accepted::add);
-            }
-        }
+        addAcceptances(jobs.all(), image, assumed);
         if (!jobs.all().isEmpty()) {
             addActivity(context, image, jobs);
         }
@@ -94,7 +101,16 @@ public final class StateReader {
             jobs.all().stream().filter(it -> !it.retired).forEach(StateReader::findDeleted);
         }
         footprints.sweep();
-        JobGraph graph = new JobGraph(jobs.all(), schemes);
+        JobGraph graph =
+                new JobGraph(
+                        jobs.all(),
+                        schemes,
+                        new RecordedChanges(
+                                records,
+                                schemes,
+                                (herd, name) ->
+                                        new DatasetChangeLog(context)
+                                                .fingerprint(secrets.get(), herd, name)));
         jobs.all().stream()
                 .filter(it -> it.footprint().appends())
                 .forEach(it -> findEdited(it, graph));
@@ -103,11 +119,26 @@ public final class StateReader {
                 image, graph, JobState.ofJobs(graph, states, _ -> true), states, rejected);
     }
 
+    private static void addAcceptances(
+            List<Job> jobs, BarnImage image, Map<Acceptances, Instant> assumed) {
+        Map<List<Object>, List<Instant>> stored = new HashMap<>();
+        for (Job job : jobs) {
+            Acceptances.addTo(job, image, stored);
+            Instant planned = assumed.isEmpty() ? null : assumed.get(Acceptances.of(job));
+            if (planned != null) {
+                job.accepted.add(planned);
+                job.accepting = planned;
+            }
+        }
+    }
+
     /** Returns whether a record can change a state, or end a wait. */
     public static boolean affectedBy(BarnRecord record) {
         return switch (record) {
             case BarnRecord.RunEnded _,
                     BarnRecord.RowsDiscarded _,
+                    BarnRecord.DatasetsPut _,
+                    BarnRecord.SecretPut _,
                     BarnRecord.DeploymentPut _,
                     BarnRecord.MomentsDecided _,
                     BarnRecord.Compacted _ ->
@@ -151,7 +182,7 @@ public final class StateReader {
         return jobs;
     }
 
-    private void addParts(ServiceContext context, List<Job> jobs) {
+    private void addParts(ServiceContext context, List<Job> jobs, Instant since) {
         if (jobs.stream().allMatch(it -> it.declared.task() == null)) {
             return;
         }
@@ -171,9 +202,10 @@ public final class StateReader {
         if (jobs.stream().anyMatch(it -> !it.reported.isEmpty())) {
             context.files().require(FileKind.ERASURES);
             StoredRuns runs = new StoredRuns(context);
-            JobErasures.addTo(
+            JobParts.markErased(
                     jobs,
                     erasures.get().all(),
+                    since,
                     run -> runs.find(run).map(RunRecord::started).orElse(RunGroup.NEVER),
                     context.plugins().schemes());
         }

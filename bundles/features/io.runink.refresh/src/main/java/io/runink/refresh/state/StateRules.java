@@ -75,6 +75,11 @@ final class StateRules {
                                 heldLast(job).map(run -> held(Cause.NEVER_BUILT, run)).orElse(it))
                         .or(() -> correctable(branch, open))
                         .or(() -> withdrawn(branch))
+                        .or(() ->
+                                new StoredRowRules(branch, graph)
+                                        .outdated()
+                                        .or(() -> gaps.erasures.outdated(branch))
+                                        .map(it -> new JobState(Cause.REPAIR, it)))
                         .or(() -> repaired(branch))
                         .or(() -> deferred(branch))
                         .or(() -> erased(job))
@@ -96,9 +101,14 @@ final class StateRules {
                                 .flatMap(it -> gaps.missed(it).stream())
                                 .anyMatch(it -> it.open() && !it.correctable())
                 ? Optional.empty()
-                : because(
-                        branch.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK,
-                        MissedRows.reasons(open));
+                : because(reread(branch, open), MissedRows.reasons(open));
+    }
+
+    private static Cause reread(Branch branch, List<MissedRows> open) {
+        if (open.stream().allMatch(it -> it.kind() == MissedRows.Kind.LOST)) {
+            return branch.superseded() ? Cause.UPSTREAM_MISSING : Cause.LOST_CHANGE;
+        }
+        return branch.superseded() ? Cause.UPSTREAM : Cause.REPAIR_BEHIND_BOOKMARK;
     }
 
     private static Optional<JobState> uncorrectable(List<MissedRows> open) {
@@ -326,6 +336,7 @@ final class StateRules {
             if (other.cause() != Cause.NONE
                     && (awaited
                             || !edge.frozen()
+                            || gaps.erasures.pending(branch)
                             || gaps.of(edge).stream().anyMatch(it -> it.contains(job.read())))) {
                 Cause cause =
                         other.state() != DatasetState.INCOMPLETE

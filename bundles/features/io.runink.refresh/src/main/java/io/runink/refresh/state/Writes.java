@@ -43,6 +43,7 @@ final class Writes {
     /** A pattern can match paths that begin with any part of a name. Few outputs are patterns. */
     private final Set<String> patterns = new HashSet<>();
 
+    private final Map<String, Boolean> latest = new HashMap<>();
     private final Schemes schemes;
 
     Writes(List<Job> jobs, Schemes schemes) {
@@ -95,6 +96,12 @@ final class Writes {
     /** Returns the writes of exactly this URI. */
     List<Write> of(String uri) {
         return byUri.getOrDefault(uri, List.of());
+    }
+
+    /** Returns whether a job that is not a past partition writes exactly this URI. */
+    boolean writtenByLatest(String uri) {
+        return latest.computeIfAbsent(
+                uri, _ -> of(uri).stream().anyMatch(it -> !it.job().past && !it.job().retired));
     }
 
     /** Returns the writes that an input may read. */

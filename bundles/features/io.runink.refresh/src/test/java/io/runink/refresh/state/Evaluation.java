@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import io.runink.api.barn.BarnImage;
+import io.runink.dataset.DatasetRecords;
 import java.util.TreeMap;
 import io.runink.api.scheme.Schemes;
 import java.util.Map;
@@ -10,18 +12,25 @@ final class Evaluation {
     private Evaluation() {}
 
     static Map<Job, JobState> ofJobs(List<Job> jobs) {
-        JobGraph graph = new JobGraph(jobs, Schemes.RELEASED);
+        JobGraph graph = graph(jobs, DatasetRecords.of(BarnImage.EMPTY));
         return JobState.ofJobs(graph, StateRules.of(graph, (_, _) -> false), _ -> true);
     }
 
     /** Returns the states by the last segment of each output's URI. */
-    static Map<String, JobState> ofOutputs(List<Job> jobs) {
+    static Map<String, JobState> ofOutputs(List<Job> jobs, DatasetRecords records) {
         Map<String, JobState> states = new TreeMap<>();
-        StateRules.of(new JobGraph(jobs, Schemes.RELEASED), (_, _) -> false)
+        StateRules.of(graph(jobs, records), (_, _) -> false)
                 .forEach((branch, state) ->
                         branch.written()
                                 .forEach(it ->
                                         states.put(it.substring(it.lastIndexOf('/') + 1), state)));
         return states;
+    }
+
+    static JobGraph graph(List<Job> jobs, DatasetRecords records) {
+        return new JobGraph(
+                jobs,
+                Schemes.RELEASED,
+                new RecordedChanges(records, Schemes.RELEASED, (_, _) -> ""));
     }
 }

@@ -2,11 +2,12 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.api.barn.BarnImage;
+import io.runink.dataset.DatasetRecords;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.run.Bindings;
-import io.runink.api.scheme.Schemes;
 import io.runink.barn.state.testing.Samples;
 import io.runink.service.run.RunDefinition;
 import java.time.Duration;
@@ -32,7 +33,10 @@ final class JobGraphTest {
         Job writer = job("writer", List.of(), Map.of("out", output));
         Job reader = job("reader", List.of(awaited), Map.of());
 
-        assertThat(new JobGraph(List.of(writer, reader), Schemes.RELEASED).triggeredBy(writer))
+        assertThat(
+                        Evaluation.graph(
+                                        List.of(writer, reader), DatasetRecords.of(BarnImage.EMPTY))
+                                .triggeredBy(writer))
                 .isEqualTo(fires ? List.of(reader) : List.of());
     }
 

@@ -2,6 +2,14 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import io.runink.dataset.Content;
+import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.DatasetChange;
+import io.runink.api.barn.BarnImage;
+import io.runink.dataset.RecordEditor;
+import io.runink.dataset.Periods;
+import io.runink.dataset.Dataset;
 import io.runink.api.task.TaskPart;
 import java.util.stream.Stream;
 import io.runink.api.dag.Node;
@@ -46,6 +54,7 @@ final class JobPartsTest {
     private final List<RunGroup> runs = new ArrayList<>();
     private final Map<RunDefinition, Footprint> footprints = new HashMap<>();
     private final Map<String, PartDatasets> parts = new HashMap<>();
+    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
     private final List<Erasure> erasures = new ArrayList<>();
 
     private static List<String> tables(int first) {
@@ -102,7 +111,9 @@ final class JobPartsTest {
                         Timeline.EMPTY,
                         Timeline.EMPTY,
                         Timeline.EMPTY,
-                        Timeline.EMPTY,
+                        error.isEmpty()
+                                ? Timeline.EMPTY.with(new RunGroup.Period(run.from(), run.until()))
+                                : Timeline.EMPTY,
                         IrregularReads.NONE,
                         false));
         return id;
@@ -122,9 +133,10 @@ final class JobPartsTest {
                         .all();
         JobParts.addTo(
                 jobs, Schemes.RELEASED, it -> Objects.requireNonNull(parts.get(it), "not a task"));
-        JobErasures.addTo(
+        JobParts.markErased(
                 jobs,
                 erasures,
+                Instant.MAX,
                 it -> runs.get(Integer.parseInt(it.substring(1))).first(),
                 Schemes.RELEASED);
         return jobs;
@@ -190,7 +202,7 @@ final class JobPartsTest {
         run("export", copy("t500", "export"), "");
         run("load", LOAD, "");
 
-        Map<String, JobState> states = Evaluation.ofOutputs(jobs());
+        Map<String, JobState> states = Evaluation.ofOutputs(jobs(), editor.records());
         states.values().removeIf(it -> it.cause() == Cause.NONE);
         assertThat(String.join(" ", states.keySet())).isEqualTo(outdated);
     }
@@ -207,6 +219,65 @@ final class JobPartsTest {
                                 .flatMap(it -> it.branches.stream()))
                 .extracting(it -> it.written().size())
                 .containsExactly(3, 1);
+    }
+
+    private static Dataset dataset(String table) {
+        return Dataset.of("shop", DATABASE + table, Schemes.RELEASED).orElseThrow();
+    }
+
+    /** Builds the models, of which those in a list add to their earlier rows. */
+    private void buildModels(String flow, List<String> incremental) {
+        PartDatasets models = models(flow);
+        parts.put(run("model", TASK, ""), models);
+        EndedRun run = Objects.requireNonNull(runs.getLast().completed());
+        for (String uri : models.built()) {
+            String table = uri.substring(DATABASE.length());
+            DatasetWrite.Rewrite rewrite =
+                    incremental.contains(table)
+                            ? DatasetWrite.Rewrite.NONE
+                            : DatasetWrite.Rewrite.ALL;
+            editor.complete(
+                    new DatasetWrite(
+                            dataset(table),
+                            editor.add(Content.UNKNOWN),
+                            Periods.ALL,
+                            "",
+                            "model",
+                            table,
+                            List.of(),
+                            rewrite),
+                    run.from(),
+                    run.until(),
+                    run.from());
+        }
+    }
+
+    private String problems() {
+        return Evaluation.ofOutputs(jobs(), editor.records()).entrySet().stream()
+                .filter(it -> it.getValue().cause() != Cause.NONE)
+                .map(it -> it.getKey() + " " + it.getValue().state().text())
+                .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void anIncrementalModelAndItsDescendantsRetainErasedRowsUntilItIsReplaced() {
+        String flow = "t0>a a>b t0>c other>d d+c>e";
+        runs.clear();
+        run("load", LOAD, "");
+        buildModels(flow, List.of("a", "d"));
+        Instant now = Instant.ofEpochSecond(runs.size()).plusMillis(500);
+        for (Periods periods : List.of(Periods.ALL, Periods.NONE)) {
+            editor.change(
+                    dataset("t0"),
+                    new DatasetChange(DatasetChange.Cause.ERASURE, periods, now, now, "e1"));
+        }
+        assertThat(problems()).isEqualTo("a outdated, b outdated, c outdated, e outdated");
+
+        buildModels(flow, List.of("a", "d"));
+        assertThat(problems()).isEqualTo("a incomplete, b incomplete");
+
+        buildModels(flow, List.of("d"));
+        assertThat(problems()).isEmpty();
     }
 
     @Test

@@ -117,6 +117,6 @@ final class SourceKindsTest {
                                         .findFirst()
                                         .map(it -> it.footprint("")),
                         Schemes.RELEASED);
-        return StateRules.of(new JobGraph(jobs.all(), Schemes.RELEASED), (_, _) -> false).values();
+        return Evaluation.ofJobs(jobs.all()).values();
     }
 }

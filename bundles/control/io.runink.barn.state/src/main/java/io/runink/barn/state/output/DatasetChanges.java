@@ -145,6 +145,16 @@ public final class DatasetChanges {
                 if (write.changesRows(ended.report())) {
                     editor.change(write, change(write, run));
                 }
+                if (update.losing().contains(write.node())) {
+                    editor.change(
+                            write,
+                            new DatasetChange(
+                                    DatasetChange.Cause.LOST_CHANGE,
+                                    write.periods(),
+                                    from(run),
+                                    now,
+                                    run));
+                }
             } else if (editor.begun(write)) {
                 // A commit can be abandoned halfway.
                 editor.change(write, change(write, run));

@@ -1,0 +1,199 @@
+package io.runink.compliance.pipeline;
+
+import java.util.HashMap;
+import io.runink.dataset.Periods;
+import io.runink.dataset.DatasetRecords;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.servicekit.history.StoredDatasets;
+import java.util.Set;
+import io.runink.api.scheme.Schemes;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.Collection;
+import java.util.Map;
+import io.runink.dataset.DatasetRecord;
+import io.runink.api.dag.Node;
+import java.util.HashSet;
+import java.util.stream.Collectors;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.api.dag.TaskNode;
+import io.runink.dataset.DatasetId;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.dataset.Content;
+import io.runink.api.lineage.DatasetName;
+import java.util.ArrayList;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetChange.Cause;
+
+/**
+ * Records what one erasure does to datasets, so that their readers become outdated. {@link
+ * ErasureChanges} describes the changes. Not thread-safe.
+ */
+public final class ErasedDatasets {
+    private record End(PipelineRun by, Node node, Dataset dataset) {}
+
+    private final ServiceContext context;
+    private final DatasetChangeLog log;
+    private final VisiblePipelines all;
+    private final String erasure;
+    private final List<End> ends = new ArrayList<>();
+    private final Map<Periods, Set<Dataset>> affected = new HashMap<>();
+
+    public ErasedDatasets(ServiceContext context, VisiblePipelines all, String erasure) {
+        this.context = context;
+        this.log = new DatasetChangeLog(context);
+        this.all = all;
+        this.erasure = erasure;
+        for (PipelineRun by : all.readers()) {
+            log.pipeline(by.run())
+                    .ifPresent(use ->
+                            by.ends()
+                                    .forEach(node ->
+                                            use.dataset(node)
+                                                    .ifPresent(it ->
+                                                            ends.add(new End(by, node, it)))));
+        }
+    }
+
+    /** Records the sources and outputs that contain the given files or tables. */
+    public void found(Collection<DatasetName> places) {
+        Map<Periods, Set<Dataset>> more = new HashMap<>();
+        for (DatasetName place : Set.copyOf(places)) {
+            ends.stream()
+                    .filter(it -> contains(it, place))
+                    .forEach(it ->
+                            more.computeIfAbsent(periods(it.dataset(), place), _ -> new HashSet<>())
+                                    .add(it.dataset()));
+        }
+        add(more);
+    }
+
+    /** Records the outputs of tasks that the erasure could not search. */
+    public void unsearched(Set<String> uris, Schemes schemes) {
+        Set<Dataset> outputs = new HashSet<>();
+        Set<String> tasks = new HashSet<>();
+        all.parts().tables().values().forEach(it -> tasks.add(it.herd()));
+        all.versions().stream()
+                .filter(it -> TaskNode.of(it.dag()).isPresent())
+                .forEach(it -> tasks.add(it.run().herd()));
+        if (tasks.isEmpty()) {
+            return;
+        }
+        DatasetRecords records = DatasetRecords.of(context.platformBarn().image());
+        tasks.stream()
+                .flatMap(records::in)
+                .filter(it -> !it.layers().isEmpty())
+                .map(DatasetRecord::dataset)
+                .filter(it ->
+                        ends.stream()
+                                .noneMatch(end ->
+                                        end.node() instanceof Node.Sink
+                                                && end.dataset().id().equals(it.id())))
+                .filter(it ->
+                        DatasetName.of(it.uri()).stream()
+                                .flatMap(name ->
+                                        Stream.concat(
+                                                Stream.of(name), name.aliases(schemes).stream()))
+                                .anyMatch(name -> uris.contains(name.uri())))
+                .forEach(outputs::add);
+        add(Map.of(Periods.ALL, outputs));
+    }
+
+    private void add(Map<Periods, Set<Dataset>> more) {
+        more.forEach((periods, datasets) -> {
+            Set<Dataset> known = affected.computeIfAbsent(periods, _ -> new HashSet<>());
+            log.record(
+                    datasets.stream().filter(known::add).toList(), periods, Cause.ERASURE, erasure);
+        });
+    }
+
+    /**
+     * Repeats the changes after their effect, and records the outputs that need no rebuild.
+     *
+     * @param remaining the files and tables that may still have rows of the person
+     */
+    public void finish(SubjectKey key, Collection<DatasetName> remaining, Set<String> unsearched) {
+        affected.forEach(
+                (periods, datasets) -> log.record(datasets, periods, Cause.ERASURE, erasure));
+        Set<DatasetId> found =
+                affected.values().stream()
+                        .flatMap(Set::stream)
+                        .map(Dataset::id)
+                        .collect(Collectors.toSet());
+        List<End> sinks = ends.stream().filter(it -> it.node() instanceof Node.Sink).toList();
+        Set<DatasetId> left =
+                sinks.stream()
+                        .filter(it ->
+                                unsearched.contains(it.by().dataset(context, it.node()).uri())
+                                        || remaining.stream()
+                                                .anyMatch(place -> contains(it, place)))
+                        .map(it -> it.dataset().id())
+                        .collect(Collectors.toSet());
+        log.record(
+                sinks.stream()
+                        .filter(it -> !found.isEmpty() && !left.contains(it.dataset().id()))
+                        .filter(it ->
+                                found.contains(it.dataset().id())
+                                        || KeyColumns.of(context.plugins(), key, it.by(), it.node())
+                                                .complete())
+                        .map(End::dataset)
+                        .toList(),
+                Periods.NONE,
+                Cause.ERASURE,
+                erasure);
+    }
+
+    private boolean contains(End end, DatasetName place) {
+        DatasetName own = end.by().dataset(context, end.node());
+        Schemes schemes = end.by().schemes(context);
+        return own.equals(place)
+                || own.isAlias(place, schemes)
+                || (place.local()
+                        && DatasetOverlap.exists(
+                                end.dataset().uri(), "file://" + place.name(), schemes));
+    }
+
+    /** Returns the partition in the name of a file, or else all of them. */
+    private static Periods periods(Dataset dataset, DatasetName place) {
+        String pattern = DatasetName.of(dataset.uri()).map(DatasetName::name).orElse("");
+        for (String digits : List.of("????-??-??T??", "????-??-??", "????-??")) {
+            int at = pattern.indexOf(digits);
+            if (at >= 0) {
+                // After a wildcard, the position of the partition is unknown.
+                return pattern.lastIndexOf('*', at) < 0
+                                && at + digits.length() <= place.name().length()
+                        ? Periods.of(place.name().substring(at, at + digits.length()))
+                        : Periods.ALL;
+            }
+        }
+        return Periods.ALL;
+    }
+
+    /**
+     * Records that the runs of a herd load a person again from any source that has subject keys.
+     */
+    public static void lifted(ServiceContext context, String herd, String erasure) {
+        if (!context.platformBarn().recordsDatasets()) {
+            return;
+        }
+        DatasetRecords records = StoredDatasets.read(context);
+        new DatasetChangeLog(context)
+                .record(
+                        records.in(herd)
+                                .filter(it -> it.layers().isEmpty())
+                                .filter(it ->
+                                        it.changes().stream()
+                                                        .anyMatch(change ->
+                                                                change.reference().equals(erasure))
+                                                || records
+                                                        .content(it, Periods.ALL)
+                                                        .columns()
+                                                        .stream()
+                                                        .anyMatch(Content.Column::key))
+                                .map(DatasetRecord::dataset)
+                                .toList(),
+                        Periods.ALL,
+                        Cause.LIFT,
+                        erasure);
+    }
+}

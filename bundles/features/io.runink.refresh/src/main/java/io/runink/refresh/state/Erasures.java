@@ -1,0 +1,177 @@
+package io.runink.refresh.state;
+
+import io.runink.dataset.ErasureChanges;
+import io.runink.dataset.WriteEffect;
+import java.util.Map;
+import java.util.Set;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.HashMap;
+import java.util.HashSet;
+import io.runink.dataset.DatasetChange;
+import io.runink.service.history.RunGroup.Period;
+
+/**
+ * Follows erasures downstream. Unlike a repair, a deletion concerns all partitions that have read
+ * the rows, and no run that only adds or updates rows applies it.
+ */
+final class Erasures {
+
+    /**
+     * An erasure in a dataset.
+     *
+     * @param applied when its rows were last removed; {@link StateRules#OPEN} if they remain
+     */
+    private record Deletion(String erasure, Instant applied) {}
+
+    private final JobGraph graph;
+    private final Map<Branch, Set<Deletion>> deletions = new HashMap<>();
+    private final Map<Branch, String> outdated = new HashMap<>();
+
+    Erasures(JobGraph graph) {
+        this.graph = graph;
+    }
+
+    /** Returns why a run of its job must remove erased rows from a branch, if it must. */
+    Optional<String> outdated(Branch branch) {
+        return Optional.ofNullable(outdated.get(branch));
+    }
+
+    /** Returns whether a branch may still have rows that were erased upstream. */
+    boolean pending(Branch branch) {
+        return of(branch).stream().anyMatch(it -> it.applied().equals(StateRules.OPEN));
+    }
+
+    private Set<Deletion> of(Branch branch) {
+        return deletions.getOrDefault(branch, Set.of());
+    }
+
+    /** Adds a branch after its writers, and returns the erasures that its runs do not apply. */
+    List<MissedRows> add(Branch branch) {
+        List<MissedRows> missed = new ArrayList<>();
+        for (DatasetChange own : erasures(branch.history.changes())) {
+            Deletion deletion = new Deletion(own.reference(), own.until());
+            passOn(branch, deletion);
+            if (!cleaned(branch, deletion)) {
+                follow(branch, null, false, deletion).ifPresent(missed::add);
+            }
+        }
+        Set<Footprint.Input> written = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (JobGraph.Edge edge : graph.edges(branch)) {
+            Footprint.Input input = edge.input();
+            if (input != null) {
+                written.add(input);
+                List.copyOf(of(edge.writer()))
+                        .forEach(it -> follow(branch, input, true, it).ifPresent(missed::add));
+            }
+        }
+        // Runs suppress the person in a source that others write, so a rebuild has other rows.
+        for (Footprint.Input input : branch.footprint.inputs()) {
+            if (!written.contains(input)) {
+                erasures(graph.changes(branch, input)).stream()
+                        .map(it -> new Deletion(it.reference(), it.until()))
+                        .filter(it -> !cleaned(branch, it))
+                        .forEach(it -> follow(branch, input, false, it).ifPresent(missed::add));
+            }
+        }
+        return missed;
+    }
+
+    private static List<DatasetChange> erasures(List<DatasetChange> changes) {
+        return changes.isEmpty()
+                ? changes
+                : changes.stream().filter(it -> ErasureChanges.affects(it)).toList();
+    }
+
+    private static boolean cleaned(Branch branch, Deletion deletion) {
+        return branch.history.changes().stream()
+                        .anyMatch(it -> ErasureChanges.cleans(it, deletion.erasure()))
+                || branch.history.combinedUntil().isAfter(deletion.applied());
+    }
+
+    private void passOn(Branch branch, Deletion deletion) {
+        deletions.computeIfAbsent(branch, _ -> new HashSet<>()).add(deletion);
+    }
+
+    /**
+     * Applies a deletion to a branch.
+     *
+     * @param input null if the erasure has left the rows in the branch's own outputs
+     * @param deleted whether the rows are gone from the input, so that its change log has that
+     */
+    private Optional<MissedRows> follow(
+            Branch branch, Footprint.@Nullable Input input, boolean deleted, Deletion deletion) {
+        Job job = branch.job;
+        Instant at = deletion.applied();
+        if (job.built().isEmpty() || !job.firstRead().isBefore(at) || branch.history.overtaken()) {
+            return Optional.empty();
+        }
+        boolean retains = retains(branch, input, deleted, deletion);
+        if (at.equals(StateRules.OPEN)) {
+            if (!retains || !cleaned(branch, new Deletion(deletion.erasure(), StateRules.OPEN))) {
+                passOn(branch, deletion);
+            }
+            return Optional.empty();
+        }
+        String reason =
+                (input == null
+                                ? "it was built before erasure "
+                                : "it has read input '" + input.uri() + "' before erasure ")
+                        + deletion.erasure();
+        Instant rebuilt = job.firstBuildAfter(at);
+        if (!retains) {
+            passOn(branch, new Deletion(deletion.erasure(), rebuilt));
+            if (rebuilt.equals(StateRules.OPEN)) {
+                outdated.putIfAbsent(branch, reason);
+            }
+            return Optional.empty();
+        }
+        if (cleaned(branch, deletion)) {
+            return Optional.empty();
+        }
+        boolean reported = !job.reported.isEmpty();
+        // The other models of the task need a run, and so do the totals that a full load upserts.
+        if (rebuilt.equals(StateRules.OPEN)
+                && (reported
+                        || (!job.past
+                                && !branch.footprint.hasBookmark()
+                                && !branch.footprint.appends()))) {
+            outdated.putIfAbsent(branch, reason);
+        }
+        MissedRows rows =
+                new MissedRows(
+                        new Period(at, at),
+                        reason + ", and retains its earlier rows",
+                        mirrors(branch) && job.shared == null,
+                        false,
+                        reported ? StateRules.OPEN : job.bookmarkUse().rereadAfter(at),
+                        job.acceptedAfter(at));
+        passOn(branch, new Deletion(deletion.erasure(), rows.gap().until()));
+        return Optional.of(rows);
+    }
+
+    /** Returns whether a regular run leaves the erased rows in the outputs of a branch. */
+    private static boolean retains(
+            Branch branch, Footprint.@Nullable Input input, boolean deleted, Deletion deletion) {
+        if (!branch.job.reported.isEmpty()) {
+            return branch.history.kept().stream()
+                    .anyMatch(it -> it.mayHave(deletion.erasure(), deletion.applied(), input));
+        }
+        if (branch.footprint.outputs().stream()
+                .allMatch(it -> it.effect().replaces() || it.effect() == WriteEffect.UNKNOWN)) {
+            return false;
+        }
+        return !mirrors(branch)
+                || (branch.footprint.hasBookmark()
+                        && !(deleted && input != null && !input.source().changes().isEmpty()));
+    }
+
+    private static boolean mirrors(Branch branch) {
+        return branch.footprint.outputs().stream().allMatch(it -> it.route().mirrors());
+    }
+}

@@ -1,0 +1,128 @@
+package io.runink.refresh.state;
+
+import io.runink.dataset.Content;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.WriteEffect;
+import java.util.function.BinaryOperator;
+import java.util.Optional;
+import io.runink.dataset.Periods;
+import io.runink.service.run.RunDefinition;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import io.runink.dataset.DatasetRecord;
+import java.util.stream.Stream;
+import java.util.Map;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.WeakLayer;
+import java.util.HashMap;
+import io.runink.dataset.DatasetChange;
+import io.runink.api.deploy.TimeWindow;
+import io.runink.dataset.DatasetRecords;
+import java.util.List;
+
+/** Looks up what the dataset records say about the datasets of footprints. Not thread-safe. */
+final class RecordedChanges {
+    private final DatasetRecords records;
+    private final Schemes schemes;
+    private final BinaryOperator<String> secrets;
+    private final Map<List<String>, Optional<DatasetRecord>> byUri = new HashMap<>();
+    private final Map<List<Object>, List<WeakLayer>> weak = new HashMap<>();
+
+    /**
+     * Creates a view of records.
+     *
+     * @param secrets returns the fingerprint of a herd's secret; empty if it is unknown
+     */
+    RecordedChanges(DatasetRecords records, Schemes schemes, BinaryOperator<String> secrets) {
+        this.records = records;
+        this.schemes = schemes;
+        this.secrets = secrets;
+    }
+
+    /** Returns the record of an output; empty if it has none. */
+    Optional<DatasetRecord> of(RunDefinition job, Footprint footprint, Footprint.Output output) {
+        return find(job, footprint, output.node(), output.uri());
+    }
+
+    /** Returns the changes of an input's partition, as the herd of its reader knows them. */
+    List<DatasetChange> of(RunDefinition job, Footprint footprint, Footprint.Input input) {
+        Footprint.Selection selection = input.selection();
+        return changes(
+                find(job, footprint, input.source().name(), input.uri()),
+                selection == null ? null : selection.hours());
+    }
+
+    /**
+     * Returns the changes outside runs in some hours, or in all. Those without periods count too.
+     */
+    static List<DatasetChange> changes(Optional<DatasetRecord> record, @Nullable TimeWindow hours) {
+        List<DatasetChange> found = new ArrayList<>();
+        for (DatasetChange it : record.map(DatasetRecord::changes).orElse(List.of())) {
+            if (!it.cause().inHistory()
+                    && (it.periods().none() || it.periods().overlaps(periods(hours)))) {
+                found.add(it);
+            }
+        }
+        return found;
+    }
+
+    static Periods periods(@Nullable TimeWindow hours) {
+        return hours == null ? Periods.ALL : Periods.of(hours);
+    }
+
+    private Optional<DatasetRecord> find(
+            RunDefinition job, Footprint footprint, String node, String uri) {
+        PipelineShape shape = footprint.shape();
+        Optional<Dataset> own = shape == null ? Optional.empty() : shape.dataset(node);
+        if (own.isPresent()) {
+            return records.find(own.get().id());
+        }
+        // The URIs of a task have their placeholders filled.
+        return byUri.computeIfAbsent(
+                List.of(job.herd(), uri),
+                _ ->
+                        Stream.concat(
+                                        Stream.ofNullable(shape)
+                                                .flatMap(it -> it.declared(uri).stream()),
+                                        Dataset.of(job.herd(), uri, schemes).stream())
+                                .flatMap(it -> records.find(it.id()).stream())
+                                .findFirst());
+    }
+
+    /** Returns the layers of an output that are less protected than what its job now writes. */
+    List<WeakLayer> weakLayers(
+            RunDefinition job, Footprint footprint, Footprint.Output output, DatasetRecord record) {
+        PipelineShape shape = footprint.shape();
+        List<WeakLayer> all =
+                weak.computeIfAbsent(
+                        List.of(record.id(), output.node(), shape == null ? job.scenario() : shape),
+                        _ ->
+                                wanted(job, shape, output, record)
+                                        .map(it -> WeakLayer.of(records, record, it))
+                                        .orElse(List.of()));
+        return all.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(it -> it.layer().periods().overlaps(periods(output.hours())))
+                        .toList();
+    }
+
+    /** Nothing predicts what a task writes, so its latest rows are the standard. */
+    private Optional<Content> wanted(
+            RunDefinition job,
+            @Nullable PipelineShape shape,
+            Footprint.Output output,
+            DatasetRecord record) {
+        if (record.layers().isEmpty()) {
+            return Optional.empty();
+        }
+        if (shape == null || output.effect() == WriteEffect.UNKNOWN) {
+            return record.layers().reversed().stream()
+                    .filter(it ->
+                            it.pipeline().equals(job.scenario()) && record.layers().size() > 1)
+                    .findFirst()
+                    .map(it -> records.content(it.content()));
+        }
+        return shape.content(output.node(), records, name -> secrets.apply(job.herd(), name));
+    }
+}

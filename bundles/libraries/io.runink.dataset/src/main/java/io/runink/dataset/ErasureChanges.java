@@ -1,0 +1,34 @@
+package io.runink.dataset;
+
+import java.time.Instant;
+import java.util.List;
+import io.runink.dataset.DatasetChange.Cause;
+
+/**
+ * Interprets the changes of an erasure. It records one for the periods of a dataset in which it has
+ * found the person. It adds one without periods if it has left no rows of the person there.
+ */
+public final class ErasureChanges {
+    private ErasureChanges() {}
+
+    /** Returns whether a change says that the dataset had rows of an erased person. */
+    public static boolean affects(DatasetChange change) {
+        return change.cause() == Cause.ERASURE && !change.periods().none();
+    }
+
+    /** Returns whether a change says that an erasure has left nothing to remove. */
+    public static boolean cleans(DatasetChange change, String erasure) {
+        return change.cause() == Cause.ERASURE
+                && change.periods().none()
+                && change.reference().equals(erasure);
+    }
+
+    /** Returns the time before which a record no longer distinguishes erasures; else the epoch. */
+    public static Instant combinedUntil(DatasetRecord record) {
+        List<DatasetChange> all =
+                record.changes().stream().filter(it -> it.cause() == Cause.ERASURE).toList();
+        return all.size() < DatasetRecord.CHANGES_MAX
+                ? Instant.EPOCH
+                : all.get(1).until().plusNanos(1);
+    }
+}

@@ -1,0 +1,151 @@
+package io.runink.dataset;
+
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import io.runink.dataset.DatasetChange.Cause;
+
+/**
+ * Stored rows that have a weaker mask, or another secret, than their pipeline now applies. States,
+ * the warnings of runs and the compliance reports all use this definition.
+ *
+ * @param weaker the columns with a weaker mask
+ * @param rekeyed the other columns that were masked with another secret
+ * @param acceptance the latest by which a user has accepted these rows; null for none
+ */
+public record WeakLayer(
+        Layer layer,
+        List<Content.Column> weaker,
+        List<Content.Column> rekeyed,
+        @Nullable DatasetChange acceptance) {
+
+    private static final String REBUILT = "rebuilt";
+    private static final String KEPT = "kept";
+
+    /** Enough digits to distinguish the contents of one dataset. */
+    private static final int DIGITS = 8;
+
+    /** Returns the layers of a record that are less protected than what a sink writes now. */
+    public static List<WeakLayer> of(DatasetRecords records, DatasetRecord record, Content wanted) {
+        List<WeakLayer> found = new ArrayList<>();
+        Instant since = records.since().orElse(Instant.MAX);
+        for (Layer layer : record.layers()) {
+            // Nothing says whether a user of an earlier release has removed what a reread left.
+            if (layer.residual() && layer.until().isBefore(since)) {
+                continue;
+            }
+            Content stored = records.content(layer.content());
+            List<Content.Column> weaker = stored.weakerThan(wanted);
+            List<Content.Column> rekeyed =
+                    wanted.columns().stream()
+                            .flatMap(now ->
+                                    stored
+                                            .column(now.name())
+                                            .filter(it ->
+                                                    !weaker.contains(it)
+                                                            && rekeyed(it, now, layer, record))
+                                            .stream())
+                            .toList();
+            if (!weaker.isEmpty() || !rekeyed.isEmpty()) {
+                found.add(
+                        new WeakLayer(
+                                layer, weaker, rekeyed, acceptance(record, layer).orElse(null)));
+            }
+        }
+        return found;
+    }
+
+    private static boolean rekeyed(
+            Content.Column stored, Content.Column wanted, Layer layer, DatasetRecord record) {
+        return stored.forms().stream()
+                .anyMatch(old ->
+                        wanted.forms().stream().allMatch(now -> rekeyed(old, now, layer, record)));
+    }
+
+    private static boolean rekeyed(Form stored, Form wanted, Layer layer, DatasetRecord record) {
+        for (int i = 0; i < Math.min(stored.masks().size(), wanted.masks().size()); i++) {
+            Form.Mask old = stored.masks().get(i);
+            Form.Mask now = wanted.masks().get(i);
+            if (old.key().isEmpty() || now.key().isEmpty()) {
+                continue;
+            }
+            boolean known = !old.secret().isEmpty() && !now.secret().isEmpty();
+            if (known
+                    ? !old.secret().equals(now.secret())
+                    : !old.key().equals(now.key())
+                            || after(layer, record, Cause.REPLACED_SECRET)
+                                    .anyMatch(it -> it.reference().equals(old.key()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Stream<DatasetChange> after(Layer layer, DatasetRecord record, Cause cause) {
+        return record.changes().reversed().stream()
+                .filter(it -> it.cause() == cause && it.until().isAfter(layer.until()));
+    }
+
+    private static Optional<DatasetChange> acceptance(DatasetRecord record, Layer layer) {
+        return after(layer, record, Cause.ACCEPTANCE)
+                .filter(it -> it.reference().contains(name(layer)))
+                .findFirst();
+    }
+
+    private static String name(Layer layer) {
+        return layer.content().substring(0, Math.min(DIGITS, layer.content().length()));
+    }
+
+    /**
+     * Returns the reference of an acceptance. It names the layers, so that it does not cover those
+     * that a later mask makes weak.
+     *
+     * @param rebuilt whether the pipeline has read all rows again since it wrote them
+     */
+    public static String reference(List<WeakLayer> accepted, boolean rebuilt) {
+        return accepted.stream()
+                .map(it -> " " + name(it.layer))
+                .distinct()
+                .collect(
+                        Collectors.joining(
+                                "", rebuilt && !accepted.isEmpty() ? REBUILT : KEPT, ""));
+    }
+
+    /**
+     * Returns whether a user has confirmed, after all rows were read again, that a layer is gone.
+     */
+    public static boolean removed(DatasetRecord record, Layer layer) {
+        return acceptance(record, layer)
+                .filter(it -> it.reference().startsWith(REBUILT))
+                .isPresent();
+    }
+
+    /** Returns a predicate such as "have a weaker mask in column 'email'". */
+    public String problem() {
+        return Stream.of(
+                        clause("a weaker mask", weaker),
+                        clause("the mask of another secret", rekeyed))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", and ", "have ", ""));
+    }
+
+    private static Optional<String> clause(String what, List<Content.Column> columns) {
+        return Optional.of(columns)
+                .filter(it -> !it.isEmpty())
+                .map(all ->
+                        all.stream()
+                                .map(it -> "'" + it.name() + "'")
+                                .collect(
+                                        Collectors.joining(
+                                                ", ",
+                                                what
+                                                        + (all.size() == 1
+                                                                ? " in column "
+                                                                : " in columns "),
+                                                "")));
+    }
+}
