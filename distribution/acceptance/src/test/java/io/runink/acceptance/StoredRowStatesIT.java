@@ -134,7 +134,9 @@ final class StoredRowStatesIT extends ItemPipelines {
         run("Totals", copy + ", since=\"version\"", total, "\"csv://totals/\", mode=\"append\"");
         run("Log", copy + ", since=\"version\"", "", "\"csv://log/\", mode=\"append\"");
 
-        JsonNode request = herd.run("compliance", "erase", "2", "--request", "--json", "--herd", herd.name()).json();
+        JsonNode request =
+                herd.run("compliance", "erase", "2", "--request", "--json", "--herd", herd.name())
+                        .json();
         String erasure = request.path("request").asText();
         assertThat(erasure).as("%s", request).isNotEmpty();
         runi.run("compliance", "approve", erasure);

@@ -1,5 +1,12 @@
 package io.runink.compliance;
 
+import io.runink.service.compliance.ComplianceService.AttestationRequest;
+import io.runink.api.secret.SecretProvider;
+import io.runink.service.compliance.ComplianceService.EvidenceCheck;
+import io.runink.service.compliance.ComplianceService.ComplianceScope;
+import io.runink.service.compliance.ComplianceService.ColumnAccessQuery;
+import io.runink.service.compliance.ComplianceService.VerifiedEvidence;
+import io.runink.service.compliance.ComplianceService.ContractChangeQuery;
 import io.runink.api.command.Retention;
 import io.runink.api.log.DecisionLog;
 import io.runink.api.run.RunRecord;
@@ -42,6 +49,7 @@ public final class DefaultComplianceService implements ComplianceService {
     private final Services services;
     private final LineageServices lineage;
     private final DatasetServices datasets;
+    private final Supplier<SecretProvider> secrets;
     private final Supplier<DecisionLog> decisionLog;
     private final Supplier<Retention> retention;
     private final Supplier<GoldenTests> goldenTests;
@@ -49,6 +57,7 @@ public final class DefaultComplianceService implements ComplianceService {
     @Activate
     public DefaultComplianceService(@Reference Services services) {
         this.services = services;
+        this.secrets = services.lazy(SecretProvider.class);
         this.lineage = new LineageServices(services);
         this.datasets = new DatasetServices(services);
         this.decisionLog = services.lazy(DecisionLog.class);
@@ -63,13 +72,15 @@ public final class DefaultComplianceService implements ComplianceService {
 
     @Override
     public PersonalDataReport personalData(Caller caller, ComplianceScope scope) {
-        return new PersonalDataAudit(context(caller), lineage, datasets.scan(), signer(caller))
+        return new PersonalDataAudit(
+                        context(caller), lineage, datasets.scan(), secrets, signer(caller))
                 .inventory(scope.herd());
     }
 
     @Override
     public MaskingReport masking(Caller caller, ComplianceScope scope) {
-        return new PersonalDataAudit(context(caller), lineage, datasets.scan(), signer(caller))
+        return new PersonalDataAudit(
+                        context(caller), lineage, datasets.scan(), secrets, signer(caller))
                 .masking(scope.herd());
     }
 

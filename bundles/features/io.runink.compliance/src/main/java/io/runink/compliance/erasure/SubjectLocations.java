@@ -1,5 +1,6 @@
 package io.runink.compliance.erasure;
 
+import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
@@ -89,6 +90,7 @@ final class SubjectLocations {
     }
 
     private final ServiceContext context;
+    private final StoredMasks masks;
 
     /** The IDs of the latest run of each pipeline. */
     private final Set<String> last;
@@ -118,7 +120,8 @@ final class SubjectLocations {
     SubjectLocations(ServiceContext context, VisiblePipelines pipelines) {
         this.context = context;
         this.last = pipelines.list().stream().map(it -> it.run().run()).collect(Collectors.toSet());
-        this.undeclared = PersonalColumn.undeclared(context, pipelines);
+        this.masks = new StoredMasks(context, null);
+        this.undeclared = masks.remaining(PersonalColumn.undeclared(context, pipelines));
         this.labels = new RunLabels(context, pipelines);
         this.passed = new PassedKeys(context, pipelines.versions());
         this.holds = new LegalHolds(context, pipelines.list());
@@ -367,7 +370,18 @@ final class SubjectLocations {
                 PersonalColumn.of(context, by).stream()
                         .filter(it -> !it.source() && !it.masked() && it.dataset().equals(dataset))
                         .map(PersonalColumn::column);
-        return Stream.of(declared, undeclared(by, dataset).stream(), passed.undeclared(by, dataset))
+        List<Node.Sink> sinks =
+                by.dag()
+                        .nodes(Node.Sink.class)
+                        .filter(it -> by.dataset(context, it).equals(dataset))
+                        .toList();
+        // The rows of earlier runs may lack a mask that this one applies.
+        Stream<String> earlier = sinks.stream().flatMap(it -> masks.clear(by, it));
+        return Stream.of(
+                        declared,
+                        undeclared(by, dataset).stream(),
+                        passed.undeclared(by, dataset),
+                        earlier)
                 .flatMap(it -> it)
                 .distinct()
                 .toList();

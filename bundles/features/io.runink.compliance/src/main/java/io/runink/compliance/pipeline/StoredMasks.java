@@ -89,8 +89,26 @@ public final class StoredMasks {
                 .orElse(column.name());
     }
 
+    /** Omits the unmasked columns of earlier versions whose values were all masked since. */
+    public List<PersonalColumn> remaining(List<PersonalColumn> columns) {
+        return columns.stream()
+                .filter(column ->
+                        column.source()
+                                || column.masked()
+                                || column.by()
+                                        .dag()
+                                        .nodes(Node.Sink.class)
+                                        .filter(it ->
+                                                column.by()
+                                                        .dataset(log.context(), it)
+                                                        .equals(column.dataset()))
+                                        .noneMatch(it ->
+                                                overwritten(column.by(), it, column.column())))
+                .toList();
+    }
+
     /** Returns whether the records show that no clear value of a column remains in a dataset. */
-    public boolean overwritten(PipelineRun by, Node.Sink sink, String column) {
+    private boolean overwritten(PipelineRun by, Node.Sink sink, String column) {
         String stored = by.contract(sink).field(column).map(ColumnNames::sourceName).orElse(column);
         return record(by, sink)
                 .filter(record ->

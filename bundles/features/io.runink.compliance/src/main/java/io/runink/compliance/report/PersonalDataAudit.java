@@ -1,5 +1,8 @@
 package io.runink.compliance.report;
 
+import io.runink.api.secret.SecretProvider;
+import io.runink.compliance.pipeline.StoredMasks;
+import io.runink.dataset.WeakLayer;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
@@ -50,6 +53,7 @@ public record PersonalDataAudit(
         ServiceContext context,
         LineageServices lineage,
         Supplier<RowScan> rowScan,
+        Supplier<SecretProvider> secrets,
         EvidenceSigner signer) {
 
     /** Limits the rows of each dataset that are searched for card numbers. */
@@ -73,7 +77,8 @@ public record PersonalDataAudit(
     /** Lists the personal columns. */
     public PersonalDataReport inventory(String herd) {
         VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
-        List<PersonalColumn> declared = PersonalColumn.of(context, all);
+        List<PersonalColumn> declared =
+                new StoredMasks(context, null).remaining(PersonalColumn.of(context, all));
 
         List<PersonalDataColumn> columns =
                 Stream.concat(
@@ -121,7 +126,9 @@ public record PersonalDataAudit(
     /** Checks that outputs are masked as required, and contain no card numbers. */
     public MaskingReport masking(String herd) {
         VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
-        List<PersonalColumn> written = everMasked(PersonalColumn.of(context, all));
+        StoredMasks stored = new StoredMasks(context, secrets);
+        List<PersonalColumn> written =
+                everMasked(stored.remaining(PersonalColumn.of(context, all)));
         List<MaskingFault> faults = new ArrayList<>();
         List<PersonalColumn> undeclared = PersonalColumn.undeclared(context, all);
         for (PersonalColumn it : written) {
@@ -136,6 +143,7 @@ public record PersonalDataAudit(
                                 it.dataset().uri(), it.column(), "unmasked without permission"));
             }
         }
+        faults.addAll(weakMasks(all, stored, faults));
         faults.addAll(correlatable(written));
         faults.addAll(disclosures(all));
         List<String> scanned = new ArrayList<>();
@@ -162,6 +170,41 @@ public record PersonalDataAudit(
                                 faults,
                                 all.missing(),
                                 evidence));
+    }
+
+    /** Reports the stored rows that make a dataset outdated, unless their column has a fault. */
+    private Set<MaskingFault> weakMasks(
+            VisiblePipelines all, StoredMasks stored, List<MaskingFault> known) {
+        Set<MaskingFault> faults = new LinkedHashSet<>();
+        for (PipelineRun by : all.list()) {
+            for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+                String uri = by.dataset(context, sink).uri();
+                for (WeakLayer weak : stored.weak(by, sink)) {
+                    if (weak.layer().pipeline().equals(by.run().scenario())) {
+                        weak.weaker()
+                                .forEach(it ->
+                                        faults.add(
+                                                new MaskingFault(
+                                                        uri,
+                                                        StoredMasks.name(by, sink, it),
+                                                        "earlier rows have a weaker mask")));
+                        weak.rekeyed()
+                                .forEach(it ->
+                                        faults.add(
+                                                new MaskingFault(
+                                                        uri,
+                                                        StoredMasks.name(by, sink, it),
+                                                        "earlier rows were masked with another secret")));
+                    }
+                }
+            }
+        }
+        faults.removeIf(it ->
+                known.stream()
+                        .anyMatch(other ->
+                                other.dataset().equals(it.dataset())
+                                        && other.column().equals(it.column())));
+        return faults;
     }
 
     /**

@@ -1,8 +1,5 @@
 package io.runink.refresh.state;
 
-import io.runink.api.dag.Dag;
-import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.api.deploy.TimeWindow;
 import java.util.Optional;
 import io.runink.api.contract.Field;
@@ -12,8 +9,6 @@ import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.ConnectorTrait;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
-import io.runink.service.run.RunDefinition;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.dataset.WriteEffect;
 import io.runink.dataset.WriteEffect;
 import io.runink.spi.connector.ColumnNames;
@@ -241,17 +236,6 @@ public record Footprint(
                 "",
                 "",
                 null);
-    }
-
-    /** Resolves the datasets of a definition, given its DAG as it was compiled. */
-    static Footprint of(
-            ServiceContext context,
-            RunDefinition definition,
-            Dag compiled,
-            Map<String, Route> routes) {
-        return new FootprintResolver(
-                        context, definition, new PipelineShape(context, definition, compiled))
-                .footprint();
     }
 
     /** Returns a copy with other datasets. */

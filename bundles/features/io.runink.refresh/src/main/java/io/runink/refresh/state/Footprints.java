@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import java.util.List;
 import io.runink.api.dag.Dag;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.error.RuninkException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Caches DAGs and footprints from one evaluation to the next. Not safe for concurrent use. */
 final class Footprints {
     private final Map<String, Dag> dags = new HashMap<>();
-    private final Map<String, Map<String, Route>> routes = new HashMap<>();
+    private final Map<List<Object>, PipelineShape> shapes = new HashMap<>();
     private Map<RunDefinition, Footprint> previous = Map.of();
     private Map<RunDefinition, Footprint> used = new HashMap<>();
     private final Set<String> deployed = new HashSet<>();
@@ -45,21 +46,17 @@ final class Footprints {
                         .or(() -> Optional.ofNullable(used.get(definition)))
                         .or(() ->
                                 dag(context, definition.dag())
-                                        .map(it ->
-                                                Footprint.of(
-                                                        context,
-                                                        definition,
-                                                        it,
-                                                        routes.computeIfAbsent(
-                                                                definition.dag(),
-                                                                digest ->
-                                                                        Route.of(
-                                                                                it,
-                                                                                digest,
-                                                                                context
-                                                                                        .plugins())))));
+                                        .map(it -> resolve(context, definition, it)));
         found.ifPresent(it -> used.put(definition, it));
         return found;
+    }
+
+    private Footprint resolve(ServiceContext context, RunDefinition definition, Dag dag) {
+        PipelineShape shape =
+                shapes.computeIfAbsent(
+                        PipelineShape.key(definition),
+                        _ -> new PipelineShape(context, definition, dag));
+        return new FootprintResolver(context, definition, shape).footprint();
     }
 
     /** Returns the datasets of all partitions of a deployment; empty if it cannot run. */
@@ -93,7 +90,7 @@ final class Footprints {
         previous = used;
         used = new HashMap<>();
         dags.keySet().retainAll(deployed);
-        routes.keySet().retainAll(deployed);
+        shapes.values().removeIf(it -> !deployed.contains(it.digest));
         deployed.clear();
         datasets.clear();
     }

@@ -36,6 +36,7 @@ final class PipelineShape {
     private static final Pattern LOWER_BOUND = Pattern.compile("(?i)(>=?|between)" + BOUND);
 
     final Dag compiled;
+    final String digest;
     private final Map<String, Route> routes;
 
     /** The DAG with unfilled placeholders. */
@@ -53,6 +54,7 @@ final class PipelineShape {
     PipelineShape(ServiceContext context, RunDefinition definition, Dag compiled) {
         Plugins plugins = context.plugins();
         this.compiled = compiled;
+        this.digest = definition.dag();
         this.routes = Route.of(compiled, definition.dag(), plugins);
         this.bindings = definition.bindings();
         this.analysis =
