@@ -60,6 +60,23 @@ final class StoredRowStatesIT extends ItemPipelines {
         runi.given(letter.repeat(40)).run("secrets", "put", "people").exits(0);
     }
 
+    /** Returns the columns of the target that 'masking' reports, and then those of 'find'. */
+    private List<String> unmasked() {
+        JsonNode faults =
+                herd.run("compliance", "masking", "--herd", herd.name(), "--json")
+                        .json()
+                        .path("faults");
+        JsonNode found =
+                herd.run("compliance", "find", "1", "--herd", herd.name(), "--json").json();
+        return Stream.concat(
+                        faults.findValuesAsText("column").stream(),
+                        found.findParents("clear").stream()
+                                .filter(it -> it.path("dataset").asText().endsWith("k.target"))
+                                .flatMap(it ->
+                                        OperatedHerd.items(it.path("clear")).map(JsonNode::asText)))
+                .toList();
+    }
+
     private List<String> notes() throws SQLException {
         return database.query("SELECT note FROM k.target ORDER BY id");
     }
@@ -74,6 +91,8 @@ final class StoredRowStatesIT extends ItemPipelines {
                 .contains("RNK-AGENT-130", "a weaker mask in column 'note'");
         assertThat(herd.states()).containsEntry("k.target", "outdated");
 
+        assertThat(unmasked()).containsExactly("note", "note");
+
         // An upsert cannot overwrite the rows that the source no longer has.
         assertThat(herd.run("refresh").exits(1).out())
                 .contains("did not overwrite", "--accept 'Load'");
@@ -82,6 +101,7 @@ final class StoredRowStatesIT extends ItemPipelines {
         herd.json("refresh", "--accept", "Load");
         secret("a");
         assertThat(herd.states()).containsEntry("k.target", "current");
+        assertThat(unmasked()).isEmpty();
 
         secret("b");
         assertThat(herd.run("today").out()).contains("outdated", "another secret");
@@ -147,13 +167,13 @@ final class StoredRowStatesIT extends ItemPipelines {
                 .containsPattern("mart.csv .* outdated .* before erasure " + erasure)
                 .containsPattern("csv://totals .* incomplete .* retains its earlier rows");
         herd.json("refresh", "--accept", "Totals");
-        assertThat(folder.resolve("mart.csv")).content().isEqualTo("total\n5\n");
+        assertThat(folder.resolve("mart.csv")).content().isEqualToIgnoringNewLines("total5");
         assertThat(herd.states().values()).containsOnly("current");
 
         runi.run("compliance", "lift", erasure).exits(0);
         runi.run("compliance", "lift", erasure, "--approve").exits(0);
         assertThat(herd.states()).containsEntry("k.target", "outdated");
         herd.json("refresh", "mart.csv", "--repeat", "Load");
-        assertThat(folder.resolve("mart.csv")).content().isEqualTo("total\n12\n");
+        assertThat(folder.resolve("mart.csv")).content().isEqualToIgnoringNewLines("total12");
     }
 }

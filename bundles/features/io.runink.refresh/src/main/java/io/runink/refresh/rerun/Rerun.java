@@ -6,7 +6,7 @@ import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.api.workflow.WorkflowRules;
-import io.runink.refresh.state.Footprint;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.state.Job;
 import io.runink.refresh.state.JobState;
 import io.runink.refresh.state.StateSnapshot;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.dataset.DatasetRecord;
 import java.util.HashMap;
 import java.util.Set;

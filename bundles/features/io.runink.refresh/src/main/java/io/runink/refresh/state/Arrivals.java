@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.dataset.WriteEffect;
 import java.time.Instant;

@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Route;
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.Footprint;
 import java.util.TreeMap;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.Durations;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;

@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.ExpectedPartitions;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.Footprints;
 import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;

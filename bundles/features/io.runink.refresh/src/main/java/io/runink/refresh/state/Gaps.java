@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import java.util.Objects;
 import io.runink.service.history.EndedRun;
 import io.runink.service.quarantine.QuarantineService;

@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Route;
+import io.runink.refresh.footprint.Footprint;
 import java.util.HashSet;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.run.RunRecord;

@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.dataset.DatasetChange;
 import java.util.function.Function;
 import java.util.IdentityHashMap;

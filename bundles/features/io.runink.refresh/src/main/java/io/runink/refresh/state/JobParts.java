@@ -1,5 +1,7 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.PartRoutes;
+import io.runink.refresh.footprint.Footprint;
 import java.util.Collection;
 import io.runink.api.lineage.DatasetName;
 import java.util.function.Predicate;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.dataset.WriteEffect;
 import org.jspecify.annotations.Nullable;
 import java.util.stream.Collectors;

@@ -1,5 +1,8 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Route;
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.dataset.Layer;
 import io.runink.dataset.ErasureChanges;
 import io.runink.dataset.WriteEffect;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.TimeWindow;
 import java.time.ZoneOffset;

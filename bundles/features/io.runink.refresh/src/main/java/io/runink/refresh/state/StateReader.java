@@ -1,5 +1,9 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.InputFiles;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.Footprints;
 import java.util.HashMap;
 import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.dataset.DatasetRecords;

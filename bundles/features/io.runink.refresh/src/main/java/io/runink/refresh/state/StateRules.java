@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.DatasetKind;

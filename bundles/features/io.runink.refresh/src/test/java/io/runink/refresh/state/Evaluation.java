@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.RecordedChanges;
 import io.runink.api.barn.BarnImage;
 import io.runink.dataset.DatasetRecords;
 import java.util.TreeMap;

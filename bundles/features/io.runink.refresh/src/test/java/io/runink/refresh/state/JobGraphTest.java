@@ -2,6 +2,7 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.barn.BarnImage;
 import io.runink.dataset.DatasetRecords;
 import io.runink.api.deploy.Deployed;

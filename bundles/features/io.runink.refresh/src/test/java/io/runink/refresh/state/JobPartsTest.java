@@ -2,6 +2,7 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.refresh.footprint.Footprint;
 import java.util.stream.Collectors;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetWrite;

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.run.Bindings;
 import java.time.Duration;
 import io.runink.barn.state.testing.Samples;

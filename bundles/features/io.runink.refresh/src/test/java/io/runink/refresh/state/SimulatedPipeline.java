@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.Node;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;

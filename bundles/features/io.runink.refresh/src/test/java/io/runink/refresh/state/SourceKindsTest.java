@@ -2,6 +2,7 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.Node;
 import io.runink.api.scheme.Schemes;
 import io.runink.refresh.state.SimulatedPipeline.Reads;

@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Set;
 
 /** Finds out whether the local files of an input have changed, without reading them. */
-final class InputFiles {
+public final class InputFiles {
 
     private InputFiles() {}
 
-    static List<Path> of(Footprint.Input input) {
+    public static List<Path> of(Footprint.Input input) {
         return DatasetUri.file(input.uri()).map(it -> DatasetFiles.of(it.path())).orElse(List.of());
     }
 
     /** An input without files may have been archived, or be on another node, so it is unchanged. */
-    static boolean differ(Footprint.Input input, EndedRun run) {
+    public static boolean differ(Footprint.Input input, EndedRun run) {
         List<Path> files = of(input);
         EndedRun.Read read = run.inputs().get(input.source().name());
         return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
@@ -84,7 +84,7 @@ final class InputFiles {
     /**
      * Unlike the modification time, the status change time also reveals a file that was moved in.
      */
-    static Instant changed(Path file) {
+    public static Instant changed(Path file) {
         try {
             return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant();
         } catch (IOException e) {

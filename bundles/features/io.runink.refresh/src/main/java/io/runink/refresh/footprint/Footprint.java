@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.api.deploy.TimeWindow;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public record Footprint(
         @Nullable PipelineShape shape) {
 
     /** Describes datasets without their DAG. */
-    Footprint(
+    public Footprint(
             List<Input> inputs,
             List<Output> outputs,
             @Nullable WorkflowStep step,
@@ -87,7 +87,7 @@ public record Footprint(
             @Nullable Selection selection) {
 
         /** Describes an input without placeholders. */
-        Input(
+        public Input(
                 Node.Source source,
                 String uri,
                 DatasetTraits traits,
@@ -99,7 +99,7 @@ public record Footprint(
         }
 
         /** Returns it as the input of an output that does not combine it with new rows. */
-        Input alone() {
+        public Input alone() {
             return reference == Reference.NONE
                     ? this
                     : new Input(
@@ -114,12 +114,12 @@ public record Footprint(
         }
 
         /** Returns whether a bookmark may have passed the rows that a repair of it affects. */
-        boolean needsRereadAfterRepair() {
+        public boolean needsRereadAfterRepair() {
             return byWatermark() || reference == Reference.CORRECTABLE;
         }
 
         /** Returns whether it misses a row that is added with an old value, as by a replay. */
-        boolean byWatermark() {
+        public boolean byWatermark() {
             return incremental
                     && source.options().containsKey(ConnectorDescriptor.SINCE)
                     && !newFiles()
@@ -128,7 +128,7 @@ public record Footprint(
         }
 
         /** A database can also have a column named {@code modified}. */
-        boolean newFiles() {
+        public boolean newFiles() {
             return source.readsNewFiles()
                     && (uri.contains(":///")
                             || traits.is(DatasetKind.FILES)
@@ -144,26 +144,26 @@ public record Footprint(
         }
 
         /** Returns whether its runs fail after rows were rewritten, until one reads all rows. */
-        boolean refusesRewrites() {
+        public boolean refusesRewrites() {
             return incremental && traits.is(DatasetKind.VERSIONED_TABLE);
         }
 
         /** Returns whether it reads a row again whenever that is written, even with old values. */
-        boolean byChange(Footprint writer) {
+        public boolean byChange(Footprint writer) {
             return incremental && !(byWatermark() && writer.suppliesWatermark(this));
         }
 
         /** Returns whether a change of it gives a regular run nothing to do. */
-        boolean affectsOnlyNewRows() {
+        public boolean affectsOnlyNewRows() {
             return !incremental && reference == Reference.UNCORRECTABLE;
         }
 
         /** Returns whether a bookmark that partitions share decides which of its rows matter. */
-        boolean followsSharedBookmark() {
+        public boolean followsSharedBookmark() {
             return incremental ? !ownBookmark : reference != Reference.NONE;
         }
 
-        boolean sharesWatermark(Input other) {
+        public boolean sharesWatermark(Input other) {
             return byWatermark()
                     && Objects.equals(
                             source.options().get(ConnectorDescriptor.SINCE),
@@ -177,7 +177,7 @@ public record Footprint(
      * @param named see {@link io.runink.support.partition.Window#named}
      * @param cumulative whether its conditions have only upper bounds, so it reads earlier rows too
      */
-    record Selection(TimeWindow hours, boolean named, boolean cumulative) {}
+    public record Selection(TimeWindow hours, boolean named, boolean cumulative) {}
 
     /** Whether an input is combined with the new rows of another, and what a reread then does. */
     public enum Reference {
@@ -204,7 +204,7 @@ public record Footprint(
             @Nullable TimeWindow hours) {
 
         /** Describes an output that may depend on all inputs. */
-        Output(
+        public Output(
                 String node,
                 String uri,
                 boolean partitioned,
@@ -215,7 +215,7 @@ public record Footprint(
     }
 
     /** Describes a run whose DAG is no longer stored, from the outputs that it reported. */
-    static Footprint reported(Map<String, String> outputs) {
+    public static Footprint reported(Map<String, String> outputs) {
         return new Footprint(
                 List.of(),
                 outputs.entrySet().stream()
@@ -239,7 +239,7 @@ public record Footprint(
     }
 
     /** Returns a copy with other datasets. */
-    Footprint with(List<Input> read, List<Output> written) {
+    public Footprint with(List<Input> read, List<Output> written) {
         return new Footprint(
                 read,
                 written,
@@ -253,7 +253,7 @@ public record Footprint(
                 shape);
     }
 
-    Optional<Output> output(String uri) {
+    public Optional<Output> output(String uri) {
         for (Output output : outputs) {
             if (output.uri().equals(uri)) {
                 return Optional.of(output);
@@ -263,7 +263,7 @@ public record Footprint(
     }
 
     /** Returns its output with the URI of another version's output, or else with the same sink. */
-    Optional<Output> counterpart(Output other) {
+    public Optional<Output> counterpart(Output other) {
         return output(other.uri())
                 .or(() ->
                         outputs.stream().filter(it -> it.node().equals(other.node())).findFirst());
@@ -280,7 +280,7 @@ public record Footprint(
     }
 
     /** A column that the database generates, such as the time of the insert, has no old values. */
-    boolean suppliesWatermark(Input reader) {
+    public boolean suppliesWatermark(Input reader) {
         Map<String, List<String>> options = reader.source().options();
         List<String> since =
                 options.getOrDefault(ConnectorDescriptor.SINCE, List.of()).stream()
@@ -304,14 +304,14 @@ public record Footprint(
     /**
      * Returns whether all partitions write the same rows to the same datasets, and do so by key.
      */
-    boolean upsertsSharedOutputs() {
+    public boolean upsertsSharedOutputs() {
         return !stepUsesPartition
                 && outputs.stream()
                         .allMatch(it -> it.effect() == WriteEffect.UPSERT && !it.partitioned());
     }
 
     /** Returns whether a partition takes only the rows of its period from an input. */
-    boolean selectsPeriod(Input input) {
+    public boolean selectsPeriod(Input input) {
         return input.ownBookmark()
                 || (stepUsesPartition && inputs.stream().noneMatch(Input::ownBookmark));
     }
@@ -339,7 +339,7 @@ public record Footprint(
     }
 
     /** Returns whether it has a bookmark that all of its partitions advance. */
-    boolean sharesBookmark() {
+    public boolean sharesBookmark() {
         return inputs.stream().anyMatch(it -> it.incremental() && !it.ownBookmark());
     }
 
@@ -348,12 +348,12 @@ public record Footprint(
         return sharesBookmark() && outputs.stream().anyMatch(Output::partitioned);
     }
 
-    boolean replaces(String uri) {
+    public boolean replaces(String uri) {
         return outputs.stream()
                 .anyMatch(it -> it.effect() == WriteEffect.REPLACE && it.uri().equals(uri));
     }
 
-    List<String> read() {
+    public List<String> read() {
         return inputs.stream().map(Input::uri).toList();
     }
 }

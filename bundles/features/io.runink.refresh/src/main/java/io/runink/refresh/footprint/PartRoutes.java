@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.servicekit.history.PartDatasets;
 
 /** Follows the parts of a task from each of its outputs to the datasets that others write. */
-final class PartRoutes {
+public final class PartRoutes {
     private final Schemes schemes;
 
     /**
@@ -34,7 +34,7 @@ final class PartRoutes {
     private final Map<String, Route> byOutput = new HashMap<>();
     private final Map<Set<String>, Route.Inputs> byInputs = new HashMap<>();
 
-    PartRoutes(List<PartDatasets> reports, Set<String> outputs, Schemes schemes) {
+    public PartRoutes(List<PartDatasets> reports, Set<String> outputs, Schemes schemes) {
         this.schemes = schemes;
         outputs.forEach(it -> built.put(identity(it), it));
         Set<String> untraced = new HashSet<>();
@@ -53,7 +53,7 @@ final class PartRoutes {
         traced.removeAll(untraced);
     }
 
-    Route of(String output) {
+    public Route of(String output) {
         return byOutput.computeIfAbsent(
                 identity(output), it -> reads.containsKey(it) ? route(it) : Route.UNKNOWN);
     }

@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
@@ -24,16 +24,16 @@ import java.util.stream.Stream;
  *
  * @param appends whether repeating a part of a partition would duplicate rows
  */
-record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean appends) {
+public record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean appends) {
     /** Five years of days, or eleven weeks of hours. Older partitions have no state. */
-    static final int PARTITIONS_MAX = 2_000;
+    public static final int PARTITIONS_MAX = 2_000;
 
     /**
      * Returns the partitions in order, or only the empty string if the deployment has none.
      *
      * @param available those whose triggering inputs exist
      */
-    List<String> of(
+    public List<String> of(
             List<RunGroup> runs,
             Collection<Backfill> backfills,
             Collection<PartitionKey> available) {

@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.api.dag.Node;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.List;
  * @param models the outputs of the same task from which it derives
  * @param code a digest of the definitions of {@code nodes}; empty if it is unknown
  */
-record Route(
+public record Route(
         Set<String> nodes,
         Set<String> related,
         boolean mirrors,
@@ -34,10 +34,11 @@ record Route(
         Inputs inputs) {
 
     /** The route of an output that may depend on everything. */
-    static final Route UNKNOWN = new Route(Set.of(), Set.of(), false, Set.of(), "", all -> all);
+    public static final Route UNKNOWN =
+            new Route(Set.of(), Set.of(), false, Set.of(), "", all -> all);
 
     /** Selects the inputs of an output. Outputs with the same inputs share one instance. */
-    interface Inputs {
+    public interface Inputs {
         List<Footprint.Input> among(List<Footprint.Input> all);
     }
 
@@ -57,7 +58,7 @@ record Route(
     }
 
     /** Returns the routes of the sinks of a compiled DAG, by their names. */
-    static Map<String, Route> of(Dag dag, String digest, Plugins plugins) {
+    public static Map<String, Route> of(Dag dag, String digest, Plugins plugins) {
         Map<String, Route> routes = new HashMap<>();
         for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
             Set<String> nodes = Reachability.upstream(dag, sink.name());
@@ -122,12 +123,12 @@ record Route(
     }
 
     /** Returns whether the output lacks the rows that a node rejects, which is empty if unknown. */
-    boolean passes(String node) {
+    public boolean passes(String node) {
         return node.isEmpty() || nodes.isEmpty() || nodes.contains(node);
     }
 
     /** Returns whether it reads the source of those rows, where corrections are applied. */
-    boolean sharesSource(String node) {
+    public boolean sharesSource(String node) {
         return node.isEmpty() || related.isEmpty() || related.contains(node);
     }
 }

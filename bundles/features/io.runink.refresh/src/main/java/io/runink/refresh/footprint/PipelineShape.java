@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.Map;
 
 /** What all partitions of a pipeline have in common, so that it is analyzed once. */
-final class PipelineShape {
+public final class PipelineShape {
     private static final String BOUND = "\\s*[\\w\\s(]*['\"]?\\{(hour|day|month)";
     private static final Pattern UPPER_BOUND = Pattern.compile("<=?" + BOUND);
     private static final Pattern LOWER_BOUND = Pattern.compile("(?i)(>=?|between)" + BOUND);

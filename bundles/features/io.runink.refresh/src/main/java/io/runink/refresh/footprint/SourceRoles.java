@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;

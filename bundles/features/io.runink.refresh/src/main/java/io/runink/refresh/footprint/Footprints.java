@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import java.util.List;
 import io.runink.api.dag.Dag;
@@ -18,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Caches DAGs and footprints from one evaluation to the next. Not safe for concurrent use. */
-final class Footprints {
+public final class Footprints {
     private final Map<String, Dag> dags = new HashMap<>();
     private final Map<List<Object>, PipelineShape> shapes = new HashMap<>();
     private Map<RunDefinition, Footprint> previous = Map.of();
@@ -27,7 +27,7 @@ final class Footprints {
     private final Map<String, Optional<DeploymentDatasets>> datasets = new HashMap<>();
 
     /** Returns a deployed DAG, which remains cached; empty if this node cannot read it. */
-    Optional<Dag> deployedDag(ServiceContext context, String digest) {
+    public Optional<Dag> deployedDag(ServiceContext context, String digest) {
         deployed.add(digest);
         return dag(context, digest);
     }
@@ -40,7 +40,7 @@ final class Footprints {
     }
 
     /** Returns the footprint of a definition; empty if this node cannot read its DAG. */
-    Optional<Footprint> of(ServiceContext context, RunDefinition definition) {
+    public Optional<Footprint> of(ServiceContext context, RunDefinition definition) {
         Optional<Footprint> found =
                 Optional.ofNullable(previous.get(definition))
                         .or(() -> Optional.ofNullable(used.get(definition)))
@@ -60,7 +60,7 @@ final class Footprints {
     }
 
     /** Returns the datasets of all partitions of a deployment; empty if it cannot run. */
-    Optional<DeploymentDatasets> datasets(
+    public Optional<DeploymentDatasets> datasets(
             ServiceContext context, Deployment deployment, @Nullable Herd herd) {
         return datasets.computeIfAbsent(
                 deployment.key(),
@@ -86,7 +86,7 @@ final class Footprints {
     }
 
     /** Removes what was not used since the last call. */
-    void sweep() {
+    public void sweep() {
         previous = used;
         used = new HashMap<>();
         dags.keySet().retainAll(deployed);

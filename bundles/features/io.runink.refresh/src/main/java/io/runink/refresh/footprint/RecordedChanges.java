@@ -1,4 +1,4 @@
-package io.runink.refresh.state;
+package io.runink.refresh.footprint;
 
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
@@ -21,7 +21,7 @@ import io.runink.dataset.DatasetRecords;
 import java.util.List;
 
 /** Looks up what the dataset records say about the datasets of footprints. Not thread-safe. */
-final class RecordedChanges {
+public final class RecordedChanges {
     private final DatasetRecords records;
     private final Schemes schemes;
     private final BinaryOperator<String> secrets;
@@ -33,19 +33,21 @@ final class RecordedChanges {
      *
      * @param secrets returns the fingerprint of a herd's secret; empty if it is unknown
      */
-    RecordedChanges(DatasetRecords records, Schemes schemes, BinaryOperator<String> secrets) {
+    public RecordedChanges(
+            DatasetRecords records, Schemes schemes, BinaryOperator<String> secrets) {
         this.records = records;
         this.schemes = schemes;
         this.secrets = secrets;
     }
 
     /** Returns the record of an output; empty if it has none. */
-    Optional<DatasetRecord> of(RunDefinition job, Footprint footprint, Footprint.Output output) {
+    public Optional<DatasetRecord> of(
+            RunDefinition job, Footprint footprint, Footprint.Output output) {
         return find(job, footprint, output.node(), output.uri());
     }
 
     /** Returns the changes of an input's partition, as the herd of its reader knows them. */
-    List<DatasetChange> of(RunDefinition job, Footprint footprint, Footprint.Input input) {
+    public List<DatasetChange> of(RunDefinition job, Footprint footprint, Footprint.Input input) {
         Footprint.Selection selection = input.selection();
         return changes(
                 find(job, footprint, input.source().name(), input.uri()),
@@ -55,7 +57,8 @@ final class RecordedChanges {
     /**
      * Returns the changes outside runs in some hours, or in all. Those without periods count too.
      */
-    static List<DatasetChange> changes(Optional<DatasetRecord> record, @Nullable TimeWindow hours) {
+    public static List<DatasetChange> changes(
+            Optional<DatasetRecord> record, @Nullable TimeWindow hours) {
         List<DatasetChange> found = new ArrayList<>();
         for (DatasetChange it : record.map(DatasetRecord::changes).orElse(List.of())) {
             if (!it.cause().inHistory()
@@ -66,7 +69,7 @@ final class RecordedChanges {
         return found;
     }
 
-    static Periods periods(@Nullable TimeWindow hours) {
+    public static Periods periods(@Nullable TimeWindow hours) {
         return hours == null ? Periods.ALL : Periods.of(hours);
     }
 
@@ -90,7 +93,7 @@ final class RecordedChanges {
     }
 
     /** Returns the layers of an output that are less protected than what its job now writes. */
-    List<WeakLayer> weakLayers(
+    public List<WeakLayer> weakLayers(
             RunDefinition job, Footprint footprint, Footprint.Output output, DatasetRecord record) {
         PipelineShape shape = footprint.shape();
         List<WeakLayer> all =
