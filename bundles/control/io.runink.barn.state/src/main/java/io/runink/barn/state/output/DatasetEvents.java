@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,7 +247,7 @@ public record DatasetEvents(
             writes.add(
                     new Write(
                             it.name(),
-                            List.of(uri, assigned.getOrDefault(it.name(), uri)),
+                            Stream.of(uri, assigned.getOrDefault(it.name(), uri)).distinct().toList(),
                             it.changed(attributes.onlyAdds(it.name()))));
         }
         image.task(run.run())
