@@ -214,9 +214,9 @@ public record Backlog(
 
     /** Returns a copy without what concerns only the datasets and files of an earlier trigger. */
     Backlog of(Trigger trigger) {
-if (trigger.continuous().isPresent()) {
-return EMPTY;
-}
+        if (trigger.continuous().isPresent()) {
+            return EMPTY;
+        }
         SortedMap<String, PartitionSet> awaited = new TreeMap<>(published);
         awaited.keySet().retainAll(trigger.datasets());
         SortedMap<String, SortedMap<String, String>> watched = new TreeMap<>(files);

@@ -31,8 +31,10 @@ public final class DatasetTriggers {
     /** Returns whether a write fires a trigger; see {@link DatasetOverlap#reaches}. */
     public static boolean fires(String output, String awaited, Schemes schemes) {
         // The leader asks this for every trigger, and most local paths need no parsing.
-boolean plain = awaited.contains(":///") && !awaited.contains("{") && !output.contains("*");
-return firesLiterally(output, awaited) || (!plain && DatasetOverlap.reaches(output, PartitionKey.pattern(awaited), schemes));
+        boolean plain = awaited.contains(":///") && !awaited.contains("{") && !output.contains("*");
+        return firesLiterally(output, awaited)
+                || (!plain
+                        && DatasetOverlap.reaches(output, PartitionKey.pattern(awaited), schemes));
     }
 
     /**

@@ -247,7 +247,9 @@ public record DatasetEvents(
             writes.add(
                     new Write(
                             it.name(),
-                            Stream.of(uri, assigned.getOrDefault(it.name(), uri)).distinct().toList(),
+                            Stream.of(uri, assigned.getOrDefault(it.name(), uri))
+                                    .distinct()
+                                    .toList(),
                             it.changed(attributes.onlyAdds(it.name()))));
         }
         image.task(run.run())
