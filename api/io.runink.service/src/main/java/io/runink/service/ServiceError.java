@@ -67,6 +67,8 @@ public enum ServiceError implements ErrorCode.Declared {
     NOT_FORWARDED("083", ErrorType.RESOURCES, ExitStatus.REFUSED),
     FORWARD_LOST("084", ErrorType.RESOURCES, ExitStatus.RUN_FAILED),
     NOT_ADOPTED("090", ErrorType.USER, ExitStatus.BAD_INPUT),
+    /** A warning: only a contract states that the values of a source are masked. */
+    MASK_UNCONFIRMED("091", ErrorType.USER, ExitStatus.DONE),
     SERVER_REQUIRED("099", ErrorType.USER, ExitStatus.REFUSED);
 
     private final Declaration declaration;

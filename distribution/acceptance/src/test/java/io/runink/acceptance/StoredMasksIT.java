@@ -102,6 +102,21 @@ final class StoredMasksIT {
 
         reader("\"csv://out/visits.csv\", contract=\"Claim\"");
         assertThat(herd.run("run", "--scenario", "read.dsl").exits(0).err())
-                .contains("may be unmasked", "source.email");
+                .contains("RNK-CLI-091", "'email'");
+
+        // Another contract now requires a mask for the file, which the claim does not override.
+        runi.write(
+                "Strict.java",
+                CONTRACTS
+                        .substring(0, CONTRACTS.indexOf("@Contract(id = \"claim\""))
+                        .replace("visit", "strict")
+                        .replace("@Pii", "@Pii @Mask(Masking.REDACT)"));
+        runi.write(
+                "load.dsl",
+                LOAD.replace("Visit.java", "Strict.java").replace("//visits", "//out/visits")
+                        + "@step(\"mask\")\n@sink(\"csv://out/other.csv\")\n");
+        herd.complete("load.dsl");
+        assertThat(herd.run("run", "--scenario", "read.dsl").err())
+                .contains("RNK-CLI-037", "another contract protects");
     }
 }

@@ -123,13 +123,9 @@ public final class ColumnLabels {
         return byNode.getOrDefault(node.name(), Map.of()).getOrDefault(column, List.of());
     }
 
-    /**
-     * Returns whether the labels of a source depend on its dataset, and not only on its contract.
-     */
+    /** Returns whether the labels of a dataset add to those of a source's contract. */
     public boolean inherits(String source) {
-        return inherited.containsKey(source)
-                || reachable.containsKey(source)
-                || unconfirmed.contains(source);
+        return inherited.containsKey(source) || reachable.containsKey(source);
     }
 
     /** Returns the contract that declares an origin's column. */

@@ -38,9 +38,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
         /** Code that is not analyzed has received the values, and may have copied them. */
         UNKNOWN_CODE,
         /** Rejected rows would show values that the source's contract does not mark. */
-        REJECTED_ROWS,
-        /** Only the contract of their source says that the values are masked. */
-        UNCONFIRMED_MASK;
+        REJECTED_ROWS;
 
         /** Returns whether the pipeline may also run without disclosing anything. */
         public boolean possible() {
@@ -119,9 +117,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
             return Optional.empty();
         }
         boolean assumed = origin.basis().compareTo(Basis.EQUATED) > 0;
-        if (origin.has(Change.UNCONFIRMED)) {
-            return assumed ? unknownCode(origin) : Optional.of(Kind.UNCONFIRMED_MASK);
-        }
+
         if (!origin.masks().isEmpty()) {
             boolean weak = origin.masks().stream().noneMatch(it -> it.satisfies(origin.field()));
             return !weak
@@ -174,8 +170,7 @@ public record Disclosure(Node node, Field column, ColumnOrigin origin, Kind kind
             case EQUAL_COLUMN -> "is unmasked, and equals the personal column " + from;
             case FILE_NAME -> "puts the personal values of " + from + " into directory names";
             case COMPUTED_FILE_NAME -> "may put the subject key " + from + " into directory names";
-            case UNCONFIRMED_MASK ->
-                    "may be unmasked, because no run is known to have masked " + from;
+
             case DATASET_LABEL -> "is unmasked, but another contract protects " + from;
             case UNKNOWN_CODE ->
                     origin.has(Change.MASK_ASSUMED)

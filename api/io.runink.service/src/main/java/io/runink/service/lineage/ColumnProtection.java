@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the ID of the contract that marks the values, a period, and their column there
  * @param required the mask that the origin requires; empty if any mask is sufficient
  * @param applied the mask that the pipeline applies; empty for none
- * @param reason why the values are not masked as required; empty if they are
+ * @param reason why the values are not masked as required, or a reservation; otherwise empty
  * @param approval null if no second user has approved that
  * @param text the line that commands and the console show
  */

@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /**
  * Refuses a run whose sources may be less protected than its DAG assumes. Without a record, only a
- * declared contract is believed, because its claims need an approval when the DAG is admitted.
+ * declared contract is believed, because another home may write its dataset. The admission reports
+ * that.
  *
  * @param image that of the platform, which has the records
  * @param uris the absolute URIs that the rows of the sources come from

@@ -230,6 +230,10 @@ public final class Admission {
                                     + "'",
                             "start all nodes, or compile the herd's scenarios again"));
         }
+        // The writer of a deployment's source may not have run yet, so its plan has a note instead.
+        if (destination.deployment().isEmpty() && destination.parameters() != null) {
+            notices.addAll(labels.unconfirmed());
+        }
         return Exemptions.neededBy(
                 dag, labels.columns(), datasets, its != null && its.approvesPossibleExposures());
     }

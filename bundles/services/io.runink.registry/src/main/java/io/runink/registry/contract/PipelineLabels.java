@@ -1,5 +1,11 @@
 package io.runink.registry.contract;
 
+import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.Map;
+import io.runink.service.ServiceError;
+import io.runink.api.flow.ColumnOrigin;
+import io.runink.api.error.Problem;
 import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.flow.AppliedMask;
 import io.runink.api.dag.Node;
@@ -77,8 +83,9 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
     }
 
     /**
-     * Returns the sources with declared masks that no record confirms. Those of references need no
-     * approval, because every run requires their confirmation.
+     * Returns the sources with declared masks that no record confirms. Those that every run
+     * compares with the records are omitted: the masks of references, and those of rows that Runink
+     * has written.
      */
     private static Set<String> unconfirmed(
             ServiceContext context, Dag dag, BoundDatasets datasets, Schemes schemes) {
@@ -87,15 +94,44 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
         }
         // This also imports the runs of earlier releases, whose records planning needs.
         DatasetRecords records = StoredDatasets.read(context);
+        boolean enforced = DatasetRecords.of(context.platformBarn().image()).imported();
         return dag.nodes(Node.Source.class)
                 .filter(it ->
                         !dag.contract(it.contract()).referenced()
                                 && !datasets.pattern(it).isEmpty())
                 .flatMap(it ->
                         ClaimedMask.of(dag, it, datasets.pattern(it), records, schemes).stream())
-                .filter(it -> !it.confirmed())
+                .filter(it -> !it.confirmed() && (it.contradictions().isEmpty() || !enforced))
                 .map(it -> it.source().name())
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns a warning for each source whose unconfirmed masks reach a sink. Such a claim needs no
+     * approval, because it permits no more than {@code reveal} does.
+     */
+    List<Problem> unconfirmed() {
+        Map<String, Set<String>> claimed = new TreeMap<>();
+        for (Node node : columns.flow().nodes()) {
+            if (node instanceof Node.Sink) {
+                columns.flow().output(node).fields().stream()
+                        .flatMap(it -> columns.origins(node, it.name()).stream())
+                        .filter(it -> it.personal() && it.has(ColumnOrigin.Change.UNCONFIRMED))
+                        .forEach(it ->
+                                claimed.computeIfAbsent(it.node(), _ -> new TreeSet<>())
+                                        .add(it.field().name()));
+            }
+        }
+        return claimed.entrySet().stream()
+                .map(it ->
+                        ServiceError.MASK_UNCONFIRMED.problem(
+                                "source '%s' may have unmasked values in '%s': no record confirms the masks that"
+                                                .formatted(
+                                                        it.getKey(),
+                                                        String.join("', '", it.getValue()))
+                                        + " its contract states",
+                                "check that the dataset's writer applies them"))
+                .toList();
     }
 
     private static List<String> place(DatasetLabel it) {

@@ -95,7 +95,7 @@ public final class ProtectionReport {
                 it.kind().possible() ? ProtectionState.POSSIBLE : ProtectionState.EXPOSED,
                 switch (it.kind()) {
                     case WEAK_MASK -> "the mask is too weak";
-                    case UNCONFIRMED_MASK -> "no record confirms the mask that its contract claims";
+
                     case EQUAL_COLUMN -> "a join equates the two columns";
                     case FILE_NAME -> "the values are in directory names";
                     case COMPUTED_FILE_NAME -> "the values may be in directory names";
@@ -127,7 +127,13 @@ public final class ProtectionReport {
                     approval(id, ProtectionReport::exempts));
         }
         if (!origin.masks().isEmpty()) {
-            return result(column, origin, ProtectionState.MASKED, "", null);
+            boolean claimed = origin.has(ColumnOrigin.Change.UNCONFIRMED);
+            return result(
+                    column,
+                    origin,
+                    ProtectionState.MASKED,
+                    claimed ? "only the source's contract states that so far" : "",
+                    null);
         }
         if (!permitted(sink, column)) {
             return result(
