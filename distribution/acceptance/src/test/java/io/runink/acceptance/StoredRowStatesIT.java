@@ -1,5 +1,10 @@
 package io.runink.acceptance;
 
+import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.nio.file.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.util.stream.Stream;
@@ -143,6 +148,21 @@ final class StoredRowStatesIT extends ItemPipelines {
         herd.json("refresh");
         assertThat(written(TARGET)).containsExactlyInAnyOrder("1,5", "2,9");
         assertThat(herd.states().values()).containsOnly("current");
+    }
+
+    @Test
+    void anOpenRowWhoseQueueExpiresIsALostChange() throws Exception {
+        scenario(SINCE, TARGET + "\"upsert\"");
+        database.execute("UPDATE k.source SET amount = -1 WHERE id = 2");
+        Path queue = runi.home().resolve("quarantine/" + load().path("run").asText() + ".jsonl");
+        Files.setLastModifiedTime(queue, FileTime.from(Instant.now().minus(Duration.ofDays(60))));
+
+        runi.run("config", "set", "retention", "quarantine-days", "30").exits(0);
+        Waits.await().until(() -> Files.notExists(queue));
+        Files.delete(folder.resolve("rejected.json"));
+
+        assertThat(herd.run("datasets", "status").out())
+                .containsPattern("incomplete .* not retained");
     }
 
     @Test

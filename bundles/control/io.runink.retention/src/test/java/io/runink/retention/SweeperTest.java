@@ -2,6 +2,7 @@ package io.runink.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.runink.api.barn.Facts;
 import io.runink.api.barn.SharedSettings;
 import io.runink.api.command.Retention.Kept;
@@ -114,6 +115,26 @@ final class SweeperTest {
         assertThat(left(PAST)).isEmpty();
         assertThat(left(NEEDED)).isEqualTo(NEEDED);
         assertThat(left(IN_USE)).isEqualTo(IN_USE);
+    }
+
+    @Test
+    void rejectedRowsStayIfTheirLossCannotBeRecorded() throws Exception {
+        Path queue = Files.createDirectories(home.resolve("quarantine")).resolve("ended.jsonl");
+        Files.setLastModifiedTime(
+                Files.writeString(queue, "text"), FileTime.from(NOW.minus(Duration.ofDays(30))));
+        List<String> reported = new CopyOnWriteArrayList<>();
+        try (Sweeper sweeper = sweeper(null)) {
+            sweeper.expiry(files -> {
+                reported.addAll(files);
+                throw new IllegalStateException("absent");
+            });
+            sweeper.bounds(all(WEEK));
+            sweeper.barn(barn);
+            awaitDeleted();
+        }
+
+        assertThat(reported).contains("ended.jsonl");
+        assertThat(queue).exists();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.dataset.PipelineUse;
 import java.util.HashMap;
 import io.runink.dataset.Periods;
 import io.runink.dataset.DatasetRecords;
@@ -30,13 +31,15 @@ import io.runink.dataset.DatasetChange.Cause;
  * ErasureChanges} describes the changes. Not thread-safe.
  */
 public final class ErasedDatasets {
-    private record End(PipelineRun by, Node node, Dataset dataset) {}
+    private record End(
+            PipelineRun by, Node node, Dataset dataset, DatasetName name, Schemes schemes) {}
 
     private final ServiceContext context;
     private final DatasetChangeLog log;
     private final VisiblePipelines all;
     private final String erasure;
     private final List<End> ends = new ArrayList<>();
+    private final Set<DatasetName> seen = new HashSet<>();
     private final Map<Periods, Set<Dataset>> affected = new HashMap<>();
 
     public ErasedDatasets(ServiceContext context, VisiblePipelines all, String erasure) {
@@ -44,21 +47,22 @@ public final class ErasedDatasets {
         this.log = new DatasetChangeLog(context);
         this.all = all;
         this.erasure = erasure;
-        for (PipelineRun by : all.readers()) {
-            log.pipeline(by.run())
-                    .ifPresent(use ->
-                            by.ends()
-                                    .forEach(node ->
-                                            use.dataset(node)
-                                                    .ifPresent(it ->
-                                                            ends.add(new End(by, node, it)))));
+        all.readers().forEach(by -> log.pipeline(by.run()).ifPresent(it -> addEnds(by, it)));
+    }
+
+    private void addEnds(PipelineRun by, PipelineUse use) {
+        Schemes schemes = by.schemes(context);
+        for (Node node : by.ends().toList()) {
+            use.dataset(node)
+                    .ifPresent(it ->
+                            ends.add(new End(by, node, it, by.dataset(context, node), schemes)));
         }
     }
 
     /** Records the sources and outputs that contain the given files or tables. */
     public void found(Collection<DatasetName> places) {
         Map<Periods, Set<Dataset>> more = new HashMap<>();
-        for (DatasetName place : Set.copyOf(places)) {
+        for (DatasetName place : places.stream().filter(seen::add).toList()) {
             ends.stream()
                     .filter(it -> contains(it, place))
                     .forEach(it ->
@@ -124,7 +128,7 @@ public final class ErasedDatasets {
         Set<DatasetId> left =
                 sinks.stream()
                         .filter(it ->
-                                unsearched.contains(it.by().dataset(context, it.node()).uri())
+                                unsearched.contains(it.name().uri())
                                         || remaining.stream()
                                                 .anyMatch(place -> contains(it, place)))
                         .map(it -> it.dataset().id())
@@ -143,9 +147,9 @@ public final class ErasedDatasets {
                 erasure);
     }
 
-    private boolean contains(End end, DatasetName place) {
-        DatasetName own = end.by().dataset(context, end.node());
-        Schemes schemes = end.by().schemes(context);
+    private static boolean contains(End end, DatasetName place) {
+        DatasetName own = end.name();
+        Schemes schemes = end.schemes();
         return own.equals(place)
                 || own.isAlias(place, schemes)
                 || (place.local()

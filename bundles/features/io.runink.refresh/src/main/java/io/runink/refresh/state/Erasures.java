@@ -136,8 +136,13 @@ final class Erasures {
             return Optional.empty();
         }
         boolean reported = !job.reported.isEmpty();
-        // The other models of the task need a run, and so do the totals that a full load upserts.
-        if (rebuilt.equals(StateRules.OPEN)
+        // A run may still replace a model that a retry has reused, and updates upserted totals.
+        boolean reused =
+                branch.history.kept().stream()
+                        .anyMatch(it ->
+                                it.written().isBefore(at)
+                                        && it.mayHave(deletion.erasure(), at, input));
+        if ((reused || rebuilt.equals(StateRules.OPEN))
                 && (reported
                         || (!job.past
                                 && !branch.footprint.hasBookmark()

@@ -55,9 +55,10 @@ record OutputHistory(
      * A model that has rows from before the last run of its task.
      *
      * @param since its oldest rows were read after this time
+     * @param written when rows were last written to it
      * @param erasures those that have left rows in it
      */
-    record Kept(Instant since, Route.Inputs inputs, Set<String> erasures) {
+    record Kept(Instant since, Instant written, Route.Inputs inputs, Set<String> erasures) {
 
         /** Returns whether it may have rows that were erased from an input, or else in the task. */
         boolean mayHave(String erasure, Instant applied, Footprint.@Nullable Input input) {
@@ -163,33 +164,32 @@ record OutputHistory(
         if (job.reported.isEmpty()) {
             return kept;
         }
-        Instant read = job.read();
         for (Footprint.Output output : job.footprint().outputs()) {
             records.of(job.definition(), job.footprint(), output)
-                    .ifPresent(record ->
-                            record.layers().stream()
-                                    .filter(it ->
-                                            job.reported.contains(output.uri())
-                                                    && it.from().isBefore(read))
-                                    .map(Layer::from)
-                                    .min(Comparator.naturalOrder())
-                                    .ifPresent(since ->
-                                            kept.put(
-                                                    output.uri(),
-                                                    new Kept(
-                                                            since,
-                                                            output.route().inputs(),
-                                                            record.changes().stream()
-                                                                    .filter(it ->
-                                                                            it.cause()
-                                                                                    == DatasetChange
-                                                                                            .Cause
-                                                                                            .ERASURE)
-                                                                    .map(DatasetChange::reference)
-                                                                    .collect(
-                                                                            Collectors.toSet())))));
+                    .filter(_ -> job.reported.contains(output.uri()))
+                    .flatMap(it -> kept(it, output, job.read()))
+                    .ifPresent(it -> kept.put(output.uri(), it));
         }
         return kept;
+    }
+
+    private static Optional<Kept> kept(
+            DatasetRecord record, Footprint.Output output, Instant read) {
+        Set<String> erasures =
+                record.changes().stream()
+                        .filter(ErasureChanges::affects)
+                        .map(DatasetChange::reference)
+                        .collect(Collectors.toSet());
+        return record.layers().stream()
+                .map(Layer::from)
+                .min(Comparator.naturalOrder())
+                .filter(read::isAfter)
+                .map(it ->
+                        new Kept(
+                                it,
+                                record.layers().getLast().until(),
+                                output.route().inputs(),
+                                erasures));
     }
 
     /** Everything that happens to a job without outputs concerns its only branch. */
