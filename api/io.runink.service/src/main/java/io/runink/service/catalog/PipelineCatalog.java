@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists pipelines and their datasets, from recorded DAGs, deployments and all retained runs except
- * internal ones. Herds whose runs the caller may not read are treated as if they did not exist.
+ * Lists pipelines, from recorded DAGs, deployments and all retained runs except internal ones. It
+ * also lists the datasets that have a record, and those that the pipelines would use next. Herds
+ * whose runs the caller may not read are treated as if they did not exist.
  */
 public interface PipelineCatalog {
 
@@ -64,14 +65,17 @@ public interface PipelineCatalog {
     /**
      * A source or sink of a pipeline.
      *
-     * @param dag the digest of the DAG that has the node
-     * @param node null if this server no longer has the DAG, as for {@code declared}
-     * @param declared the URI in the DAG, before overrides are applied and paths are resolved
+     * @param dag the digest of the DAG that has the node; empty if it is no longer known
+     * @param declared the URI in the DAG, before overrides are applied and paths are resolved; null
+     *     if that DAG is no longer known
      * @param lastRun for a writer, the pipeline's last run or replay that wrote this dataset; for a
      *     reader, the ID of {@link Pipeline#lastCompleted}
      * @param lastStarted when that run started
      * @param inputs the URIs of the datasets from which a task reports building this one; null for
      *     readers and other writers, which may use all inputs of their pipeline
+     * @param deployments the names of those whose runs use the dataset in this way
+     * @param former whether only earlier runs have used it, and the pipeline now uses other
+     *     datasets
      */
     record DatasetUse(
             String pipeline,
@@ -80,10 +84,25 @@ public interface PipelineCatalog {
             @Nullable String declared,
             @Nullable String lastRun,
             @Nullable Instant lastStarted,
-            @Nullable List<String> inputs) {
+            @Nullable List<String> inputs,
+            List<String> deployments,
+            boolean former) {
+
+        /** Creates a current use without deployments. */
+        public DatasetUse(
+                String pipeline,
+                String dag,
+                @Nullable String node,
+                @Nullable String declared,
+                @Nullable String lastRun,
+                @Nullable Instant lastStarted,
+                @Nullable List<String> inputs) {
+            this(pipeline, dag, node, declared, lastRun, lastStarted, inputs, List.of(), false);
+        }
 
         public DatasetUse withInputs(List<String> uris) {
-            return new DatasetUse(pipeline, dag, node, declared, lastRun, lastStarted, uris);
+            return new DatasetUse(
+                    pipeline, dag, node, declared, lastRun, lastStarted, uris, deployments, former);
         }
     }
 
@@ -151,4 +170,7 @@ public interface PipelineCatalog {
 
     /** Returns one dataset. A file name also finds the pattern or directory that contains it. */
     Dataset dataset(Caller caller, CatalogName name);
+
+    /** Finds a dataset likewise, and adds its protection, its states and its recent changes. */
+    DatasetDetail detail(Caller caller, CatalogName name);
 }

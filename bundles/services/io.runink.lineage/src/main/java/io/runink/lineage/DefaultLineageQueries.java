@@ -4,6 +4,7 @@ import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.LineageIndex;
+import io.runink.lineage.catalog.DatasetReference;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
 import io.runink.service.lineage.ColumnProtection;

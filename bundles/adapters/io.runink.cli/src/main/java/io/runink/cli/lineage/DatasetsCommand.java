@@ -7,6 +7,7 @@ import io.runink.cli.command.StandardOptions;
 import io.runink.cli.console.Console;
 import io.runink.cli.console.Table;
 import io.runink.cli.refresh.RefreshScreen;
+import io.runink.service.catalog.DatasetDetail;
 import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.catalog.PipelineCatalog.CatalogName;
 import io.runink.service.catalog.PipelineCatalog.CatalogQuery;
@@ -52,7 +53,7 @@ public final class DatasetsCommand {
 
     @Command(
             name = "show",
-            description = "Show the contract, writers and readers of a dataset.",
+            description = "Show the columns, masks, state, pipelines and changes of a dataset.",
             footer = "  runi datasets show out/sales.csv")
     int show(
             @Mixin StandardOptions standard,
@@ -61,10 +62,10 @@ public final class DatasetsCommand {
                             paramLabel = "DATASET",
                             description = "Dataset URI or path, or a unique suffix of either.")
                     String name) {
-        Dataset found =
+        DatasetDetail found =
                 session.need(PipelineCatalog.class)
-                        .dataset(session.caller(), new CatalogName(herd.name, name));
-        return session.answer(found, () -> print(found));
+                        .detail(session.caller(), new CatalogName(herd.name, name));
+        return session.answer(found, new DatasetScreen(session, found)::print);
     }
 
     @Command(
@@ -111,32 +112,11 @@ public final class DatasetsCommand {
     }
 
     private static String pipelines(List<DatasetUse> uses) {
-        List<String> names = uses.stream().map(DatasetUse::pipeline).distinct().toList();
+        List<String> names =
+                uses.stream()
+                        .map(it -> it.pipeline() + (it.former() ? " (earlier)" : ""))
+                        .distinct()
+                        .toList();
         return names.isEmpty() ? "-" : String.join(", ", names);
-    }
-
-    private void print(Dataset dataset) {
-        Console console = session.console();
-        console.line("Dataset " + dataset.uri() + " in herd " + dataset.herd());
-        if (dataset.contract() != null) {
-            console.line("  Contract " + dataset.contract());
-        }
-        dataset.columns()
-                .forEach(it ->
-                        console.line(
-                                "  Column " + it.name() + (it.personal() ? " (personal)" : "")));
-        dataset.includes().forEach(it -> console.line("  Includes " + it));
-        Table table = new Table("ACCESS", "PIPELINE", "NODE", "LAST COMPLETED RUN");
-        dataset.writers().forEach(it -> row(table, "write", it));
-        dataset.readers().forEach(it -> row(table, "read", it));
-        table.print(console.out(), "  ");
-    }
-
-    private static void row(Table table, String access, DatasetUse use) {
-        table.row(
-                access,
-                use.pipeline(),
-                Objects.requireNonNullElse(use.node(), "-"),
-                Objects.requireNonNullElse(use.lastRun(), "-"));
     }
 }

@@ -3,10 +3,10 @@ package io.runink.web.routes;
 import static io.runink.api.access.Action.RUN_READ;
 import static io.runink.api.access.Action.RUN_START;
 
+import io.runink.service.catalog.DatasetDetail;
 import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.catalog.PipelineCatalog.CatalogName;
 import io.runink.service.catalog.PipelineCatalog.CatalogQuery;
-import io.runink.service.catalog.PipelineCatalog.Dataset;
 import io.runink.service.catalog.PipelineCatalog.DatasetList;
 import io.runink.service.catalog.PipelineCatalog.PipelineDetail;
 import io.runink.service.catalog.PipelineCatalog.PipelineList;
@@ -81,9 +81,9 @@ final class DatasetRoutes {
                             .accepts("dataset=name", "herd")
                             .calls(
                                     RUN_READ,
-                                    PipelineCatalog::dataset,
+                                    PipelineCatalog::detail,
                                     CatalogName.class,
-                                    Dataset.class),
+                                    DatasetDetail.class),
                     LINEAGE.get("lineage", "traceLineage", "Trace a dataset or column")
                             .accepts("dataset*", "up", "down", "at", "depth")
                             .calls(

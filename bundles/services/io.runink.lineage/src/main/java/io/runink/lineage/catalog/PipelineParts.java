@@ -1,15 +1,16 @@
 package io.runink.lineage.catalog;
 
-import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunStatus;
 import io.runink.api.task.TaskPart;
-import io.runink.service.catalog.PipelineCatalog.DatasetUse;
 import io.runink.service.run.RunSummary;
 import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.ReportedParts;
 import io.runink.support.home.FileKind;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Dataset;
+import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,12 +23,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
-/** Finds the datasets that the task of a pipeline has reported. Thread-safe. */
+/**
+ * Finds the datasets that the task of a pipeline has last reported. They stand in for a
+ * declaration, and include the outputs of skipped parts, which have no record. Thread-safe.
+ */
 final class PipelineParts {
-    /** The use of a dataset by the task. */
-    record Use(String uri, boolean writes, DatasetUse use) {}
 
     /** Identifies the parts of an ended run. An erasure can still change their datasets. */
     private record Report(Path lineage, String run, PartDatasets datasets) {}
@@ -39,45 +40,52 @@ final class PipelineParts {
     private final Map<Report, Map<String, List<String>>> links = new ConcurrentHashMap<>();
 
     /** Omits the inputs that the task writes itself, which would look like cycles. */
-    List<Use> of(
-            KernelInfo kernel,
-            PipelineState pipeline,
-            Function<String, Optional<String>> taskNodes) {
-        Path lineage = FileKind.LINEAGE.in(kernel.home());
-        Map<String, DatasetUse> inputs = new LinkedHashMap<>();
-        Map<String, DatasetUse> outputs = new LinkedHashMap<>();
+    List<Use> of(ServiceContext context, PipelineState pipeline, String node) {
+        Path lineage = FileKind.LINEAGE.in(context.kernel().home());
+        Map<String, String> inputs = new LinkedHashMap<>();
+        Map<String, String> outputs = new LinkedHashMap<>();
         Map<String, List<String>> upstream = new HashMap<>();
         for (RunSummary run : runs(pipeline).reversed()) {
             PartDatasets parts = cache.in(lineage, run.run());
             if (!parts.isEmpty()) {
                 upstream.putAll(links(new Report(lineage, run.run(), parts)));
-                String node = taskNodes.apply(run.dag()).orElse(null);
-                Function<String, DatasetUse> used =
-                        uri ->
-                                new DatasetUse(
-                                        pipeline.name,
-                                        run.dag(),
-                                        node,
-                                        uri,
-                                        run.run(),
-                                        run.started(),
-                                        null);
-                parts.inputs().forEach(it -> inputs.put(it, used.apply(it)));
-                parts.built().forEach(it -> outputs.put(it, used.apply(it)));
-                for (String uri : parts.outputs()) {
-                    outputs.putIfAbsent(
-                            uri,
-                            new DatasetUse(pipeline.name, run.dag(), node, uri, null, null, null));
-                }
+                String deployment = deployed(pipeline, run);
+                parts.inputs().forEach(it -> inputs.put(it, deployment));
+                parts.outputs().forEach(it -> outputs.put(it, deployment));
             }
         }
         inputs.keySet().removeAll(outputs.keySet());
+        inputs.putAll(outputs);
+        Schemes schemes = context.plugins().schemes();
         List<Use> uses = new ArrayList<>();
-        inputs.forEach((uri, use) -> uses.add(new Use(uri, false, use)));
-        upstream.forEach(
-                (uri, from) -> outputs.computeIfPresent(uri, (_, it) -> it.withInputs(from)));
-        outputs.forEach((uri, use) -> uses.add(new Use(uri, true, use)));
+        inputs.forEach((uri, deployment) ->
+                Dataset.of(pipeline.herd, uri, schemes)
+                        .map(it ->
+                                new Use(
+                                        it,
+                                        uri,
+                                        pipeline.name,
+                                        node,
+                                        outputs.containsKey(uri),
+                                        Use.Basis.CURRENT,
+                                        null,
+                                        deployment,
+                                        upstream.get(uri)))
+                        .ifPresent(uses::add));
         return uses;
+    }
+
+    /** Returns the outputs that the parts of a run have built. */
+    List<String> built(ServiceContext context, String run) {
+        return cache.in(FileKind.LINEAGE.in(context.kernel().home()), run).built();
+    }
+
+    private static String deployed(PipelineState pipeline, RunSummary run) {
+        return pipeline.deployments.stream()
+                .map(Deployment::name)
+                .filter(it -> it.equals(run.deployment()))
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the inputs of each output, including those of skipped parts. */
@@ -111,14 +119,14 @@ final class PipelineParts {
     /** Returns the ended runs since the last completed one of each deployment, newest first. */
     private static List<RunSummary> runs(PipelineState pipeline) {
         PipelineRuns.Execution latest = pipeline.runs.latest();
-        RunOrigin origin = latest == null ? null : latest.origin();
-        if (origin == null || origin.task() == null) {
+        if (latest == null || !latest.task()) {
             return List.of();
         }
-        Set<String> open = new HashSet<>(Set.of(origin.deployment()));
+        Set<String> open = new HashSet<>();
+        open.add(Objects.requireNonNullElse(latest.run().deployment(), ""));
         pipeline.deployments.forEach(it -> open.add(it.name()));
         List<RunSummary> known = new ArrayList<>(pipeline.runs.recent());
-        pipeline.runs.writers().forEach(it -> known.add(it.run()));
+        Optional.ofNullable(pipeline.runs.published()).ifPresent(it -> known.add(it.run()));
         List<RunSummary> runs = new ArrayList<>();
         for (RunSummary run : known) {
             String deployment = Objects.requireNonNullElse(run.deployment(), "");

@@ -1,4 +1,4 @@
-package io.runink.lineage;
+package io.runink.lineage.catalog;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.lineage.DatasetName;
@@ -19,18 +19,18 @@ import java.util.stream.Stream;
  * A user's name for a dataset: a URI, a path or a suffix of either, optionally followed by a dot
  * and a column.
  */
-record DatasetReference(
+public record DatasetReference(
         Workspace workspace, DatasetUris datasetUris, Schemes schemes, String text) {
 
     /** The number of candidates in a message. */
-    static final int LISTED_MAX = 5;
+    public static final int LISTED_MAX = 5;
 
     /**
      * Resolves the name.
      *
      * @throws io.runink.api.error.RuninkException unless it identifies exactly one node
      */
-    Place in(Trace trace) {
+    public Place in(Trace trace) {
         Optional<DatasetName> dataset = dataset(text, trace.datasets());
         if (dataset.isPresent()) {
             return new Place(dataset.get(), null);
@@ -61,19 +61,11 @@ record DatasetReference(
     }
 
     /** Resolves a name to a known dataset, or to one that overlaps a known dataset. */
-    Optional<DatasetName> dataset(String named, Set<DatasetName> known) {
+    private Optional<DatasetName> dataset(String named, Set<DatasetName> known) {
         if (named.isBlank()) {
             return Optional.empty();
         }
-        Optional<DatasetName> exact =
-                Stream.concat(addresses(named), known.stream().filter(it -> it.uri().equals(named)))
-                        .filter(it ->
-                                known.contains(it)
-                                        || known.stream()
-                                                .anyMatch(other ->
-                                                        Trace.feeds(it, other, schemes)
-                                                                || Trace.feeds(other, it, schemes)))
-                        .findFirst();
+        Optional<DatasetName> exact = located(named, known);
         if (exact.isPresent()) {
             return exact;
         }
@@ -96,6 +88,18 @@ record DatasetReference(
                                             .toList()));
         }
         return ending.stream().findFirst();
+    }
+
+    /** Likewise, but only as a whole URI or path. */
+    Optional<DatasetName> located(String named, Set<DatasetName> known) {
+        return Stream.concat(addresses(named), known.stream().filter(it -> it.uri().equals(named)))
+                .filter(it ->
+                        known.contains(it)
+                                || known.stream()
+                                        .anyMatch(other ->
+                                                Trace.feeds(it, other, schemes)
+                                                        || Trace.feeds(other, it, schemes)))
+                .findFirst();
     }
 
     /** Interprets a name as a URI, or else as a relative path. */
