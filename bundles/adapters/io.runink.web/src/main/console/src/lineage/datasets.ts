@@ -43,9 +43,18 @@ export function useNamed(all: readonly Dataset[], name: string | null): Answer<D
   return useFound(all, name ? [{ name, herd: herd() }] : [])[0] ?? null;
 }
 
+/** Omits the uses that pipelines have given up, and the datasets that have no other. */
+export function inUse(all: readonly Dataset[]): Dataset[] {
+  const used = all
+    .map((it) => ({ ...it, writers: it.writers.filter((use) => !use.former), readers: it.readers.filter((use) => !use.former) }))
+    .filter((it) => it.writers.length + it.readers.length > 0);
+  const written = new Set(used.filter((it) => it.writers.length > 0).map((it) => it.uri));
+  return used.map((it) => ({ ...it, includes: it.includes.filter((uri) => written.has(uri)) }));
+}
+
 /** Returns the URIs of the datasets from which one is directly built. */
 export function upstream({ uri, herd, writers }: Dataset, all: readonly Dataset[]): string[] {
-  const readBy = (pipeline: string) => all.filter((it) => it.herd === herd && it.readers.some((use) => use.pipeline === pipeline)).map((it) => it.uri);
+  const readBy = (pipeline: string) => all.filter((it) => it.herd === herd && it.readers.some((use) => use.pipeline === pipeline && !use.former)).map((it) => it.uri);
   return [...new Set(writers.flatMap((it) => it.inputs ?? readBy(it.pipeline)))].filter((it) => it !== uri);
 }
 

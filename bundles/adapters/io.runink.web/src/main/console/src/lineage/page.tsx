@@ -10,7 +10,7 @@ import { deploymentProblems, unhealthy } from "../overview/health";
 import { Head } from "../parts/frame";
 import { None, Read } from "../parts/say";
 import { many, plain } from "../text";
-import { graphLink, useDatasets, useFound, useNamed } from "./datasets";
+import { graphLink, inUse, useDatasets, useFound, useNamed } from "./datasets";
 import { Details } from "./details";
 import { buildGraph, filterNodes, type Graph, type GraphNode } from "./model";
 import { Trace } from "./trace";
@@ -20,7 +20,8 @@ export function GraphPage() {
   const datasets = useDatasets();
   const pipelines = usePipelines();
   const health = useHealth(pipelines.data?.pipelines ?? []);
-  return <Read answer={datasets}>{(first) => <Read answer={pipelines}>{(second) => <Loaded datasets={first.datasets} pipelines={second.pipelines} health={health} />}</Read>}</Read>;
+  const used = useMemo(() => inUse(datasets.data?.datasets ?? []), [datasets.data]);
+  return <Read answer={datasets}>{() => <Read answer={pipelines}>{(listed) => <Loaded datasets={used} pipelines={listed.pipelines} health={health} />}</Read>}</Read>;
 }
 
 /** Evaluates pipelines by the same rules as the overview. */

@@ -2,6 +2,7 @@ import { address, here, settle, to } from "../address";
 import { query as withQuery, useAnswer } from "../api";
 import { downstream, graphLink, shortNames, upstream, useDatasets, useNamed } from "../lineage/datasets";
 import { FileName } from "../lineage/name";
+import { Changes, Protection, States } from "../lineage/record";
 import { ReportedColumns } from "../lineage/reported";
 import type { Dag, Dataset, Lineage as ColumnLineage, Report, RunDetail, Schemas, SourceColumn } from "../model";
 import { refusal } from "../parts/deeds";
@@ -44,7 +45,7 @@ function All({ found }: { found: readonly Dataset[] }) {
       <Head title={chosen ? name(chosen.uri) : many(found.length, "dataset")} facts={<span>{chosen ? `dataset in ${plain(chosen.herd)}` : "read or written by pipelines"}</span>} command={chosen ? ["runi", "head", readable(chosen)] : ["runi", "datasets", "list"]}>
         {!chosen && <form class="fields" role="search" onSubmit={(it) => it.preventDefault()}><label>Find<input type="search" value={query.get("find") ?? ""} placeholder="part of a URI" onInput={(it) => settle({ find: it.currentTarget.value })} /></label></form>}
       </Head>
-      {chosen ? <One key={chosen.uri} of={chosen} all={found} /> : (
+      {chosen ? <One key={chosen.herd + chosen.uri} of={chosen} all={found} /> : (
         <div class="block">
           {shown.length > 0 && (
             <Table head={<tr><th>Dataset</th><th class="wide">URI</th><th class="wide">Contract</th><th>Written by</th><th class="wide">Read by</th></tr>}>
@@ -67,7 +68,7 @@ function All({ found }: { found: readonly Dataset[] }) {
 }
 
 function Names({ herd: of, uses }: { herd: string; uses: Dataset["writers"] }) {
-  return <>{[...new Set(uses.map((it) => it.pipeline))].map((name) => <a key={name} class="each short" href={to(["pipelines", of, name])} title={plain(name)}>{plain(name)}</a>)}</>;
+  return <>{[...new Set(uses.map((it) => it.pipeline))].map((name) => <a key={name} class="each short" href={to(["pipelines", of, name])} title={plain(name)}>{plain(name)}{uses.every((it) => it.pipeline !== name || it.former) && " (earlier)"}</a>)}</>;
 }
 
 function Neighbors({ title, uris, all }: { title: string; uris: readonly string[]; all: readonly Dataset[] }) {
@@ -80,7 +81,7 @@ function Neighbors({ title, uris, all }: { title: string; uris: readonly string[
 function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
   const [writer] = of.writers;
   const use = writer ?? of.readers[0];
-  const dag = useAnswer<Dag>(use ? `dags/${encodeURIComponent(use.dag)}` : null, true).data;
+  const dag = useAnswer<Dag>(use?.dag ? `dags/${encodeURIComponent(use.dag)}` : null, true).data;
   const node = dag?.nodes.find((it) => it.name === use?.node);
   // The contract of a task describes its result, and none of its datasets.
   const task = node !== undefined && "options" in node && "@task" in node.options;
@@ -91,9 +92,11 @@ function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
   const output = run?.report?.outputs.find((it) => it.name === writer?.node);
   const lineage = useAnswer<ColumnLineage>(last && `${last}/lineage`, true);
   const made = lineage.data?.outputs.find((it) => it.name === writer?.node);
+  const detail = useAnswer<Schemas["DatasetDetail"]>(withQuery(`datasets/${encodeURIComponent(of.uri)}`, { herd: of.herd }));
   return (
     <div class="sheet">
       <div>
+        <Read answer={detail}>{(it) => <><States of={it} /><Protection of={it} /></>}</Read>
         {run && output?.uri.startsWith("file:") && <Looked run={run} output={output} />}
         {writer?.inputs && <ReportedColumns of={of} all={all} lineage={last ? lineage : null} />}
         {fields && (
@@ -104,6 +107,7 @@ function One({ of, all }: { of: Dataset; all: readonly Dataset[] }) {
           </Section>
         )}
         {pipeline && fields && <RulesOverRuns contract={fields} pipeline={pipeline} />}
+        {detail.data && <Changes of={detail.data} />}
       </div>
       <aside class="notes">
         <Section title="Lineage" aside={<a href={graphLink(of.uri)}>Show in graph</a>}>

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { downstream, findDataset, shortNames, upstream } from "../../src/lineage/datasets";
+import { downstream, findDataset, inUse, shortNames, upstream } from "../../src/lineage/datasets";
 import { buildGraph, filterNodes, related, type Filter } from "../../src/lineage/model";
 import type { Dataset } from "../../src/model";
 
 const HOUR = 3_600_000;
-const use = (pipeline: string, hour = 0) => ({ pipeline, dag: "", node: "out", declared: null, inputs: null, lastRun: null, lastStarted: hour ? new Date(hour * HOUR).toISOString() : null });
+const use = (pipeline: string, hour = 0) => ({ pipeline, dag: "", node: "out", declared: null, inputs: null, deployments: [], former: false, lastRun: null, lastStarted: hour ? new Date(hour * HOUR).toISOString() : null });
 const dataset = (uri: string, rest: Partial<Dataset> = {}): Dataset => ({ uri, herd: "shop", type: "FILE", address: null, table: null, contract: null, writers: [], readers: [], includes: [], aliases: [], columns: [{ name: "id", personal: false }], ...rest });
 const load = { herd: "shop", name: "Load", dag: "", runs: [] };
 const PIPELINES = [load, { ...load, herd: "finance", name: "Sum" }];
@@ -104,4 +104,10 @@ it("the neighbors of a dataset come from parts and from the pipelines that read 
 it("personal data is only assumed unless it is traced or a contract marks it", () => {
   const { nodes } = buildGraph(MODELS, [load], new Map(), new Map([["people", true], ["staged", false], ["mart", true]]), 0);
   expect(nodes.flatMap((node) => node.badge ?? [])).toEqual(["personal", "personal", "assumed personal"]);
+});
+
+it("omits the datasets and uses that only earlier runs had", () => {
+  const former = { ...use("Load"), former: true };
+  const all = [dataset("old", { writers: [former] }), dataset("all", { readers: [use("Sum"), former], includes: ["old"] })];
+  expect(inUse(all)).toEqual([dataset("all", { readers: [use("Sum")] })]);
 });

@@ -22,6 +22,8 @@ final class CatalogCommandsTest {
     void showsAPipelineAndItsDatasets() throws IOException {
         CliFixture bench = new CliFixture(root);
         assertThat(bench.run("pipelines", "list").out()).isEqualTo("No pipelines.\n");
+        // In a cluster with older nodes, the records follow from the history.
+        bench.barn.node = "n1";
         new DagStore(bench.home).put(Samples.compiled("demo"));
         RunReport report = Samples.report("completed", bench.directory.toString(), List.of());
         bench.runs.records.add(

@@ -60,6 +60,8 @@ final class PipelineCatalogTest {
     @BeforeEach
     void start() throws IOException {
         bench = new ServiceBench(root);
+        // In a cluster with older nodes, the records follow from the history.
+        bench.barn.node = "n1";
         catalog = bench.services.need(PipelineCatalog.class);
         new DagStore(bench.home).put(Samples.compiled("demo"));
         bench.barn.submit(new BarnCommand.PutHerd(Herd.named("demo")));
@@ -223,24 +225,14 @@ final class PipelineCatalogTest {
     }
 
     @Test
-    void usesLineageIfTheDagIsGone() throws IOException {
+    void anOutputRemainsListedWithUnknownColumnsIfItsDagIsGone() throws IOException {
         archive(run(1, "demo", "orders", RunStatus.COMPLETED));
         Files.delete(new DagStore(bench.home).jar(Samples.DIGEST));
-        assertThat(catalog.datasets(bench.caller(), ALL).datasets()).isEmpty();
-
-        Files.writeString(
-                Files.createDirectories(bench.home.resolve("lineage"))
-                        .resolve("20260101-000001.jsonl"),
-                """
-                {"eventType":"COMPLETE","eventTime":"2026-01-01T00:00:02Z",\
-                "job":{"namespace":"demo","name":"orders"},\
-                "inputs":[{"namespace":"file","name":"/in.csv"}],\
-                "outputs":[{"namespace":"file","name":"/out.csv"}]}
-                """);
 
         assertThat(catalog.datasets(bench.caller(), ALL).datasets())
-                .extracting(Dataset::uri)
-                .containsExactly("file:///in.csv", "file:///out.csv");
+                .singleElement()
+                .satisfies(it -> assertThat(it.uri()).isEqualTo(uri("out/orders.json")))
+                .satisfies(it -> assertThat(it.columns()).isEmpty());
     }
 
     @Test

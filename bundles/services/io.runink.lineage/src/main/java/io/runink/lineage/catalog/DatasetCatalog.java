@@ -66,7 +66,7 @@ public final class DatasetCatalog {
                         .map(CatalogEntry::name)
                         .distinct()
                         .toList();
-        this.runs = new LastRuns(context, records, pipelines, endpoints);
+        this.runs = new LastRuns(context, records, pipelines, endpoints, parts);
         this.changes = new RecentChanges(context, records, endpoints, parts);
         entries.forEach(entry ->
                 entry.names().forEach(it -> spellings.put(it.qualified(schemes), entry.name())));

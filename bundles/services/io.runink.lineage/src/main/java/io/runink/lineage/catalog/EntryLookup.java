@@ -2,6 +2,7 @@ package io.runink.lineage.catalog;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.files.Glob;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.scheme.Schemes;
@@ -71,9 +72,9 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
         Schemes schemes = context.plugins().schemes();
         Set<DatasetName> known = new LinkedHashSet<>();
         all.forEach(it -> names(it).forEach(known::add));
-        Optional<DatasetName> sought =
-                new DatasetReference(context.workspace(), new DatasetUris(context), schemes, text)
-                        .located(text, known);
+        DatasetReference reference = new DatasetReference(context.workspace(), new DatasetUris(context), schemes, text);
+        // An absolute URI needs no connector, which may have been removed.
+        Optional<DatasetName> sought = RemoteUri.parse(text).flatMap(_ -> DatasetName.of(text)).or(() -> reference.located(text, known));
         Stream<Predicate<CatalogEntry>> tests =
                 Stream.of(
                         it -> sought.filter(one -> names(it).anyMatch(one::equals)).isPresent(),
@@ -103,7 +104,11 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
      * Tests for the end of a URI, in which a partition may stand for its placeholder. A relative
      * URI counts as such an end, because the caller may be in another directory than the pipeline.
      */
-    private static Predicate<CatalogEntry> endsWith(String text) {
+    private Predicate<CatalogEntry> endsWith(String text) {
+        if (RemoteUri.parse(text).isPresent() || RemoteUri.parse(new DatasetUris(context).absolute(text, Map.of())).isPresent()) {
+            return _ -> false;
+        }
+
         String suffix = text.replaceFirst("^[\\w+.-]+://(?!/)", "").replaceAll("^\\./|/$", "");
         String literal = Pattern.quote(PartitionKey.every(suffix));
         Predicate<String> ends = Pattern.compile("(^|[/.])" + literal + "/?$").asPredicate();

@@ -1,6 +1,7 @@
 package io.runink.lineage.catalog;
 
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecords;
 import io.runink.lineage.catalog.PipelineRuns.Execution;
 import io.runink.lineage.catalog.Use.Basis;
@@ -27,6 +28,8 @@ final class LastRuns {
     private final ServiceContext context;
     private final DatasetRecords records;
     private final Endpoints endpoints;
+    private final PipelineParts parts;
+    private final Map<String, Set<DatasetId>> built = new HashMap<>();
     private final Map<String, PipelineState> pipelines = new HashMap<>();
     private final Map<String, RunSummary> summaries = new HashMap<>();
     private final Map<String, RunDefinition> definitions = new HashMap<>();
@@ -35,7 +38,9 @@ final class LastRuns {
             ServiceContext context,
             DatasetRecords records,
             List<PipelineState> visible,
-            Endpoints endpoints) {
+            Endpoints endpoints,
+            PipelineParts parts) {
+        this.parts = parts;
         this.context = context;
         this.records = records;
         this.endpoints = endpoints;
@@ -78,15 +83,28 @@ final class LastRuns {
         if (!use.writes()) {
             return published.filter(_ -> use.basis() != Basis.FORMER).map(it -> run(it.run()));
         }
+        Stream<Run> changing = changes(entry).flatMap(it -> author(entry, use, it).stream());
+        if (use.inputs() != null) {
+            // A part that fails is a change too, and a run that fails may have built the dataset.
+            Stream<Run> recent =
+                    pipeline(entry, use).stream()
+                            .flatMap(it -> it.runs.recent().stream())
+                            .map(LastRuns::run);
+            return Stream.concat(recent, changing)
+                    .filter(it -> built(entry, it).contains(use.dataset().id()))
+                    .findFirst();
+        }
         // A run that finds no new rows is not a change, but it confirms the dataset.
         Stream<Run> confirming =
                 published
                         .filter(it -> declaredBy(it.definition(), entry, use).isPresent())
                         .map(it -> run(it.run()))
                         .stream();
-        return Stream.concat(
-                        confirming, changes(entry).flatMap(it -> author(entry, use, it).stream()))
-                .max(Comparator.comparing(Run::started));
+        return Stream.concat(confirming, changing).max(Comparator.comparing(Run::started));
+    }
+
+    private Set<DatasetId> built(CatalogEntry entry, Run run) {
+        return built.computeIfAbsent(run.id(), it -> parts.built(context, entry.herd(), it));
     }
 
     /** Returns the run of a change, if that belongs to a writer. */

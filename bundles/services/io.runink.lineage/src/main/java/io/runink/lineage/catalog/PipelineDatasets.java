@@ -5,7 +5,6 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.scheme.Schemes;
-import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecords;
 import io.runink.lineage.catalog.PipelineRuns.Execution;
 import io.runink.servicekit.context.ServiceContext;
@@ -70,24 +69,29 @@ public final class PipelineDatasets {
 
     /** Groups by herd and dataset. A table that has several spellings gets the shortest one. */
     private static List<CatalogEntry> entries(List<Use> uses, Schemes schemes) {
-        Map<DatasetId, DatasetName> names = new HashMap<>();
+        Map<List<Object>, DatasetName> names = new HashMap<>();
         for (Use use : uses) {
-            DatasetName.of(use.location())
-                    .ifPresent(it -> names.merge(use.dataset().id(), it, SHORTER));
+            DatasetName.of(use.location()).ifPresent(it -> names.merge(key(use), it, SHORTER));
         }
         Map<DatasetName, DatasetName> shorter = new HashMap<>();
         names.values().forEach(it -> shorter.merge(it.qualified(schemes), it, SHORTER));
         Map<String, CatalogEntry> entries = new TreeMap<>();
         for (Use use : uses) {
-            DatasetId id = use.dataset().id();
-            Optional.ofNullable(names.get(id))
+            String herd = use.dataset().id().herd();
+            Optional.ofNullable(names.get(key(use)))
                     .map(it -> shorter.getOrDefault(it.qualified(schemes), it))
                     .map(name ->
                             entries.computeIfAbsent(
-                                    id.herd() + "/" + name.uri(),
-                                    _ -> new CatalogEntry(id.herd(), name, new ArrayList<>())))
+                                    herd + "/" + name.uri(),
+                                    _ -> new CatalogEntry(herd, name, new ArrayList<>())))
                     .ifPresent(it -> it.uses().add(use));
         }
         return List.copyOf(entries.values());
+    }
+
+    /** Lineage has a name for each connector through which a table is reached. */
+    private static List<Object> key(Use use) {
+        return List.of(
+                use.dataset().id(), DatasetName.of(use.location()).map(DatasetName::namespace));
     }
 }

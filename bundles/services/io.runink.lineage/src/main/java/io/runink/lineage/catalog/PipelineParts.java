@@ -10,6 +10,8 @@ import io.runink.support.home.FileKind;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.scheme.Schemes;
 import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetId;
+import java.util.stream.Collectors;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,8 +78,12 @@ final class PipelineParts {
     }
 
     /** Returns the outputs that the parts of a run have built. */
-    List<String> built(ServiceContext context, String run) {
-        return cache.in(FileKind.LINEAGE.in(context.kernel().home()), run).built();
+    Set<DatasetId> built(ServiceContext context, String herd, String run) {
+        Schemes schemes = context.plugins().schemes();
+        return cache.in(FileKind.LINEAGE.in(context.kernel().home()), run).built().stream()
+                .flatMap(it -> Dataset.of(herd, it, schemes).stream())
+                .map(Dataset::id)
+                .collect(Collectors.toSet());
     }
 
     private static String deployed(PipelineState pipeline, RunSummary run) {

@@ -3,14 +3,13 @@ package io.runink.lineage.catalog;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
-import io.runink.dataset.Dataset;
+import java.util.Collections;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetChange.Cause;
 import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecords;
 import io.runink.service.catalog.DatasetDetail.RecentChange;
 import io.runink.service.history.EndedRun;
-import io.runink.service.history.RunGroup;
 import io.runink.service.run.RunDefinition;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
@@ -41,7 +40,11 @@ record RecentChanges(
      */
     List<RecentChange> of(CatalogEntry entry, boolean contracts) {
         List<DatasetChange> recorded =
-                entry.in(records).stream().flatMap(it -> it.changes().stream()).toList();
+                entry.in(records).stream()
+                        .flatMap(it -> it.changes().stream())
+                        // An erasure that has found nothing here has no periods.
+                        .filter(it -> !it.periods().none())
+                        .toList();
         List<RecentChange> all = new ArrayList<>();
         recorded.stream()
                 .filter(it -> it.cause().inHistory())
@@ -97,11 +100,7 @@ record RecentChanges(
         }
         boolean built =
                 endpoints.task(context, definition).isPresent()
-                        && parts.built(context, run.run()).stream()
-                                .flatMap(it ->
-                                        Dataset.of(run.herd(), it, context.plugins().schemes())
-                                                .stream())
-                                .anyMatch(it -> ids.contains(it.id()));
+                        && !Collections.disjoint(ids, parts.built(context, run.herd(), run.run()));
         List<Endpoint> changed =
                 endpoints.of(context, definition).stream()
                         .filter(it ->
@@ -126,7 +125,7 @@ record RecentChanges(
         return switch (endpoint.role()) {
             case READS -> false;
             case REPLACES, TASK_WRITES -> true;
-            case ADDS -> outputs(endpoint, report).anyMatch(RunGroup::changesRows);
+            case ADDS -> outputs(endpoint, report).anyMatch(it -> it.changed(true));
             case REJECTS -> report.rows().quarantined() > 0;
         };
     }

@@ -34,10 +34,10 @@ public final class StoredDatasets {
     /** Likewise, but returns the records of an image if they are complete. */
     public static DatasetRecords read(ServiceContext context, BarnImage image) {
         DatasetRecords records = DatasetRecords.of(image);
-        if (records.imported() || image.runs().isEmpty()) {
+        Barn barn = context.platformBarn();
+        if (records.imported() || (image.runs().isEmpty() && barn.recordsDatasets())) {
             return records;
         }
-        Barn barn = context.platformBarn();
         if (!barn.recordsDatasets()) {
             return new HistoryImport(context).records();
         }
