@@ -3367,6 +3367,8 @@ export interface components {
             scenario: string;
             state: components["schemas"]["ConsumerState"];
         };
+        /** @enum {string} */
+        ContentKind: "written" | "assumed" | "rejected" | "unknown" | "declared" | "planned" | "hidden";
         Contract: {
             decodes: string | null;
             fields: components["schemas"]["Field"][];
@@ -3519,6 +3521,30 @@ export interface components {
             name: string;
             personal: boolean;
         };
+        DatasetContents: {
+            kind: components["schemas"]["ContentKind"];
+            partitions: string[];
+            /** Format: date-time */
+            written: string | null;
+        };
+        DatasetDetail: {
+            changes: components["schemas"]["RecentChange"][];
+            contents: components["schemas"]["DatasetContents"][];
+            address: string | null;
+            aliases: string[];
+            columns: components["schemas"]["DatasetColumn"][];
+            contract: string | null;
+            herd: string;
+            includes: string[];
+            readers: components["schemas"]["DatasetUse"][];
+            table: string | null;
+            type: string;
+            uri: string;
+            writers: components["schemas"]["DatasetUse"][];
+            derived: string[];
+            protection: components["schemas"]["ProtectedColumn"][];
+            states: components["schemas"]["PartitionStates"][];
+        };
         /** @enum {string} */
         DatasetEffectName: "read" | "replace" | "append" | "upsert" | "merge" | "history" | "write" | "execute";
         DatasetList: {
@@ -3581,6 +3607,8 @@ export interface components {
         DatasetUse: {
             dag: string;
             declared: string | null;
+            deployments: string[];
+            former: boolean;
             inputs: string[] | null;
             lastRun: string | null;
             /** Format: date-time */
@@ -3967,6 +3995,12 @@ export interface components {
             others: number;
             runs: string[];
         };
+        FormMask: {
+            method: string;
+            precision: string;
+            replaced: boolean;
+            secret: string;
+        };
         FoundPlugins: {
             plugins: components["schemas"]["PluginSummary"][];
         };
@@ -4092,6 +4126,10 @@ export interface components {
             hook: string;
             key: string;
             server: boolean;
+        };
+        HourRange: {
+            first: string;
+            last: string;
         };
         Identity: {
             groups: string[];
@@ -4390,6 +4428,17 @@ export interface components {
         PartitionName: "none" | "hour" | "day" | "month";
         /** @enum {string} */
         PartitionStateName: "completed" | "failed" | "running" | "held" | "missing";
+        PartitionStates: {
+            /** Format: int32 */
+            count: number;
+            deployment: string;
+            node: string;
+            partitions: string[];
+            pipeline: string;
+            reason: string;
+            running: boolean;
+            state: components["schemas"]["DatasetState"];
+        };
         PartitionStatus: {
             partition: string;
             reason: string;
@@ -4425,6 +4474,8 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** @enum {string} */
+        PersonalContent: "no" | "exempted" | "possible" | "yes";
         PersonalDataColumn: {
             assumed: boolean;
             column: string;
@@ -4647,6 +4698,15 @@ export interface components {
             spreadMillis: number;
             zone: string;
         };
+        ProtectedColumn: {
+            forms: components["schemas"]["StoredForm"][];
+            name: string;
+            part: string;
+            personal: components["schemas"]["PersonalContent"];
+            required: string;
+            subjectKey: boolean;
+            type: string;
+        };
         /** @enum {string} */
         ProtectionState: "masked" | "revealed" | "exposed" | "possible";
         QuarantineGroup: {
@@ -4733,6 +4793,16 @@ export interface components {
             latest: components["schemas"]["AlertDelivery"];
             /** Format: int32 */
             waiting: number;
+        };
+        RecentChange: {
+            /** Format: date-time */
+            at: string;
+            cause: string;
+            partitions: string[];
+            pipeline: string | null;
+            reference: string;
+            /** Format: int64 */
+            rows: number | null;
         };
         RecordedDag: {
             dag: string;
@@ -4836,6 +4906,8 @@ export interface components {
             step: string;
             when: string;
         };
+        /** @enum {string} */
+        RowAge: "latest" | "earlier" | "leftover";
         RowBalance: {
             edges: components["schemas"]["RowBalanceEdgeTotals"][];
             nodes: components["schemas"]["RowBalanceNodeTotals"][];
@@ -5391,6 +5463,14 @@ export interface components {
             name: string;
             required: boolean;
             type: string;
+        };
+        StoredForm: {
+            hours: components["schemas"]["HourRange"][];
+            masks: components["schemas"]["FormMask"][];
+            partitions: string[];
+            rows: components["schemas"]["RowAge"];
+            /** Format: date-time */
+            written: string | null;
         };
         SubmittedReplay: {
             run: string;
@@ -7488,7 +7568,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Dataset"];
+                    "application/json": components["schemas"]["DatasetDetail"];
                 };
             };
             304: components["responses"]["notModified"];

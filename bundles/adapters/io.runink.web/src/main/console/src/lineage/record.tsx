@@ -37,7 +37,7 @@ function ranges(all: readonly string[]): string {
 }
 
 /** Describes a form, and which rows have it unless all of them do. */
-export function storedAs({ masks, rows, partitions }: Form, only: boolean): string {
+function storedAs({ masks, rows, partitions }: Form, only: boolean): string {
   const steps = masks.map((it) => it.method + (it.precision && ` to ${it.precision}`) + (it.secret && ` (${it.replaced ? "an earlier value of " : ""}secret ${it.secret})`));
   const where = rows === "latest" && (only || partitions.length === 0) ? "" : ` in ${rows === "latest" ? "rows" : ROWS[rows]}${partitions.length > 0 ? ` of ${ranges(partitions)}` : ""}`;
   return (steps.join(", then ") || "clear") + where;
@@ -52,7 +52,7 @@ export function States({ of }: { of: Detail }) {
           <tr key={i}>
             <td><StateMark state={DATASET_STATES[it.state]} />{it.running && <span class="quiet">, running</span>}</td>
             <td>{it.count > 0 ? ranges(it.partitions) : NOTHING}</td>
-            <td class="wraps">{it.reason ? <Message text={it.reason} /> : NOTHING}</td>
+            <td class="cause">{it.reason ? <Message text={it.reason} /> : NOTHING}</td>
           </tr>
         ))}
       </Table>
@@ -75,7 +75,7 @@ export function Protection({ of }: { of: Detail }) {
               <td class="code">{plain(it.part ? `${it.part}.${it.name}` : it.name)}</td>
               <td>{[PERSONAL[it.personal], it.subjectKey && "subject key"].filter(Boolean).join(", ") || NOTHING}</td>
               <td class="wide">{it.required || NOTHING}</td>
-              <td class="wraps">{it.forms.map((form, i) => <div key={i}>{plain(storedAs(form, it.forms.length === 1))}</div>)}</td>
+              <td class="cause">{it.forms.map((form, i) => <div key={i}>{plain(storedAs(form, it.forms.length === 1))}</div>)}</td>
             </tr>
           ))}
         </Table>
@@ -88,13 +88,13 @@ export function Changes({ of }: { of: Detail }) {
   if (of.changes.length === 0) return null;
   return (
     <Section title="Recent changes">
-      <Table head={<tr><th>Time ({zone.value})</th><th>Cause</th><th class="wide">Partitions</th><th class="number">Rows</th><th class="grow wide">Reference</th></tr>}>
+      <Table head={<tr><th>Time ({zone.value})</th><th>Cause</th><th class="wide">Partitions</th><th class="num">Rows</th><th class="grow wide">Reference</th></tr>}>
         {of.changes.map((it, i) => (
           <tr key={i}>
             <td>{moment(Date.parse(it.at))}</td>
             <td>{capital(it.cause)}</td>
             <td class="wide">{ranges(it.partitions) || NOTHING}</td>
-            <td class="number">{it.rows === null ? NOTHING : count(it.rows)}</td>
+            <td class="num">{it.rows === null ? NOTHING : count(it.rows)}</td>
             <td class="wide code">{it.pipeline ? <a href={to(["runs", it.reference])}>{plain(it.reference)}</a> : plain(it.reference)}</td>
           </tr>
         ))}

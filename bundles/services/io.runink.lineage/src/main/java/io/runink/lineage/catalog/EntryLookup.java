@@ -72,9 +72,13 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
         Schemes schemes = context.plugins().schemes();
         Set<DatasetName> known = new LinkedHashSet<>();
         all.forEach(it -> names(it).forEach(known::add));
-        DatasetReference reference = new DatasetReference(context.workspace(), new DatasetUris(context), schemes, text);
+        DatasetReference reference =
+                new DatasetReference(context.workspace(), new DatasetUris(context), schemes, text);
         // An absolute URI needs no connector, which may have been removed.
-        Optional<DatasetName> sought = RemoteUri.parse(text).flatMap(_ -> DatasetName.of(text)).or(() -> reference.located(text, known));
+        Optional<DatasetName> sought =
+                RemoteUri.parse(text)
+                        .flatMap(_ -> DatasetName.of(text))
+                        .or(() -> reference.located(text, known));
         Stream<Predicate<CatalogEntry>> tests =
                 Stream.of(
                         it -> sought.filter(one -> names(it).anyMatch(one::equals)).isPresent(),
@@ -105,7 +109,8 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
      * URI counts as such an end, because the caller may be in another directory than the pipeline.
      */
     private Predicate<CatalogEntry> endsWith(String text) {
-        if (RemoteUri.parse(text).isPresent() || RemoteUri.parse(new DatasetUris(context).absolute(text, Map.of())).isPresent()) {
+        if (RemoteUri.parse(text).isPresent()
+                || RemoteUri.parse(new DatasetUris(context).absolute(text, Map.of())).isPresent()) {
             return _ -> false;
         }
 

@@ -1,1 +1,0 @@
-import{Dt as e,pt as t,qt as n,sn as r}from"./index-C0yEKRG_.js";function i({of:i}){let a=n(i.startsWith(`file:`)?null:`datasets`).data?.datasets.find(e=>e.uri===i);return t(r,{children:e(a?.address&&!a.table?a.address:i)})}export{i as t};
