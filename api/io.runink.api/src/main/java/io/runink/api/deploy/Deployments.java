@@ -1,7 +1,6 @@
 package io.runink.api.deploy;
 
 import io.runink.api.access.Principal;
-import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.error.Problem;
 import io.runink.api.herd.Herd;
@@ -153,13 +152,13 @@ public interface Deployments {
     /**
      * Examines the triggers of checked deployments, together with those that remain.
      *
-     * @param before the state before they are stored
+     * @param before the deployments by key, before these are stored
      * @param archives their DAGs that the home may lack
      * @param removed the names of the herd's deployments that will no longer exist
      * @return the reviews by name
      */
     default Map<String, Review> review(
-            BarnImage before,
+            Map<String, Deployed> before,
             Herd herd,
             List<Deployment> deployments,
             List<DagArchive> archives,

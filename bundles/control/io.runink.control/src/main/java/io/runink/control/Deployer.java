@@ -352,7 +352,7 @@ record Deployer(
 
     @Override
     public Map<String, Review> review(
-            BarnImage before,
+            Map<String, Deployed> before,
             Herd herd,
             List<Deployment> deployments,
             List<DagArchive> archives,
@@ -366,7 +366,7 @@ record Deployer(
                                 .dag();
         DeploymentInputs inputs =
                 new DeploymentInputs(dags, planner.plugins(), triggers.partitions());
-        return new TriggerReview(before, herd, inputs, triggers, clock.instant())
+        return new TriggerReview(store.image(), before, herd, inputs, triggers, clock.instant())
                 .of(deployments, removed);
     }
 }

@@ -2,7 +2,6 @@ package io.runink.control;
 
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
-import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Facts;
 import io.runink.api.command.KernelInfo;
@@ -200,7 +199,7 @@ public final class DeploymentsComponent implements Deployments {
 
     @Override
     public Map<String, Review> review(
-            BarnImage before,
+            Map<String, Deployed> before,
             Herd herd,
             List<Deployment> deployments,
             List<DagArchive> archives,

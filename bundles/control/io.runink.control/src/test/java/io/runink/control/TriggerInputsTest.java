@@ -255,7 +255,13 @@ final class TriggerInputsTest {
 
     private Deployments.Review review(Deployment deployment) {
         Herd herd = Objects.requireNonNull(barn.image().herds().get("farm"));
-        return new TriggerReview(barn.image(), herd, inputs, triggers, NOON)
+        return new TriggerReview(
+                        barn.image(),
+                        barn.image().automation().deployments(),
+                        herd,
+                        inputs,
+                        triggers,
+                        NOON)
                 .of(List.of(deployment), Set.of())
                 .values()
                 .iterator()

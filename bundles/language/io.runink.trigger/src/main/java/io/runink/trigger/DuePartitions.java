@@ -1,13 +1,13 @@
 package io.runink.trigger;
 
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Rules;
-import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.deploy.Triggers.TriggerInputs;
 import io.runink.api.run.QueuedRun;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,16 +1,16 @@
 package io.runink.trigger;
 
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Listing;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.deploy.PartitionSet;
-import io.runink.api.deploy.TimeWindow;
 import io.runink.api.deploy.Trigger;
-import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.deploy.Triggers.TriggerInputs;
 import io.runink.support.partition.Window;
 import io.runink.support.run.StoredSentences.Event;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import io.runink.api.deploy.Moments.Span;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Rules.Late;
 import io.runink.api.deploy.Rules.Overlap;
-import io.runink.api.deploy.TriggerInputs;
+import io.runink.api.deploy.Triggers.TriggerInputs;
 import io.runink.api.run.Priority;
 import io.runink.api.run.QueuedRun;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.runink.dataset;
 
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Partition.TimeWindow;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;

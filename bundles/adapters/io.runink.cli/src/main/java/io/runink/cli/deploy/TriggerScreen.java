@@ -1,8 +1,8 @@
 package io.runink.cli.deploy;
 
-import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.News;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Trigger;
 import java.time.Instant;
@@ -71,12 +71,16 @@ final class TriggerScreen {
                                     ? ": no run has completed yet"
                                     : ": data as of " + read));
         }
-        Backlog backlog = news.knownBacklog();
+        lines.addAll(due(news.knownBacklog()));
+        return lines;
+    }
+
+    private static List<String> due(Backlog backlog) {
+        List<String> lines = new ArrayList<>();
         backlog.due()
                 .forEach((cause, keys) -> lines.add("Due because " + cause + ": " + text(keys)));
         if (!backlog.changes().isEmpty()) {
-            lines.add(
-                    "Writes whose partitions a server has yet to run: " + backlog.changes().size());
+            lines.add("Writes that a server has yet to process: " + backlog.changes().size());
         }
         return lines;
     }

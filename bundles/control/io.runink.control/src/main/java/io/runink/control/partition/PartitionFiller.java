@@ -8,7 +8,7 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.run.RunRequest;
 import io.runink.control.error.ControlError;
 import io.runink.support.partition.Window;

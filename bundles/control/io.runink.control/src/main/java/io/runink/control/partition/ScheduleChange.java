@@ -26,9 +26,14 @@ import org.jspecify.annotations.Nullable;
  * Finds the partitions that neither the old nor the new schedule of a deployment runs, because the
  * old one had yet to reach them and the new one has passed them.
  *
- * @param before the state before the deployment is stored
+ * @param known the deployment that the planned one replaces; null for none
  */
-record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, Instant now) {
+record ScheduleChange(
+        BarnImage image,
+        @Nullable Deployed known,
+        Deployment planned,
+        Triggers triggers,
+        Instant now) {
 
     Optional<Problem> warning() {
         List<PartitionKey> skipped = skipped();
@@ -37,7 +42,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
         }
         PartitionKey first = skipped.getFirst();
         PartitionKey last = skipped.getLast();
-        Deployed known = before.automation().deployments().get(planned.key());
+
         boolean partly =
                 known != null
                         && known.deployment().rules().partition() != planned.rules().partition()
@@ -64,7 +69,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
     }
 
     List<PartitionKey> skipped() {
-        Deployed known = before.automation().deployments().get(planned.key());
+
         Partition unit = planned.rules().partition();
         if (unit == Partition.NONE
                 || !planned.trigger().clock()
@@ -77,7 +82,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
         PartitionSet complete = known == null ? PartitionSet.EMPTY : known.with(planned).complete();
         Optional<PartitionKey> upcoming = next(planned, now);
         Set<String> started = started().collect(Collectors.toSet());
-        return firstOwed(known).stream()
+        return firstOwed().stream()
                 .flatMap(it ->
                         calendar
                                 .between(
@@ -96,7 +101,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
     /**
      * Without a schedule, as after a removal, that is the partition after the last one that ran.
      */
-    private Optional<PartitionKey> firstOwed(@Nullable Deployed known) {
+    private Optional<PartitionKey> firstOwed() {
         if (known != null && known.deployment().trigger().clock()) {
             return next(known.deployment(), known.moments().until());
         }
@@ -114,7 +119,7 @@ record ScheduleChange(BarnImage before, Deployment planned, Triggers triggers, I
 
     /** Returns the partitions of the deployment's recent runs that have not failed. */
     private Stream<String> started() {
-        return before.runs().values().stream()
+        return image.runs().values().stream()
                 .filter(it -> DatasetTriggers.deployment(it).equals(planned.key()))
                 .filter(it -> it.status() == RunStatus.COMPLETED || !it.status().ended())
                 .map(RunRecord::partition);

@@ -32,18 +32,23 @@ import java.util.TreeMap;
 /**
  * Warns of triggers whose runs may not process what a user expects.
  *
- * @param before the state before the deployments are stored
+ * @param stored the deployments by key, before the planned ones are stored
  * @param herd their herd as it will be
  */
 public record TriggerReview(
-        BarnImage before, Herd herd, DeploymentInputs inputs, Triggers triggers, Instant now) {
+        BarnImage image,
+        Map<String, Deployed> stored,
+        Herd herd,
+        DeploymentInputs inputs,
+        Triggers triggers,
+        Instant now) {
 
     /** A shorter wait for the first run of a producer is not worth mentioning. */
     private static final Duration SOON = Duration.ofMinutes(15);
 
     /** Returns the reviews by name. */
     public Map<String, Deployments.Review> of(List<Deployment> planned, Set<String> removed) {
-        Map<String, Deployed> stored = before.automation().deployments();
+
         Map<String, Deployed> all = new TreeMap<>(stored);
         removed.forEach(it -> all.remove(Deployment.key(herd.name(), it)));
         for (Deployment it : planned) {
@@ -58,7 +63,9 @@ public record TriggerReview(
         for (Deployment it : planned) {
             List<Problem> warnings = new ArrayList<>();
             List<String> waits = new ArrayList<>();
-            new ScheduleChange(before, it, triggers, now).warning().ifPresent(warnings::add);
+            new ScheduleChange(image, stored.get(it.key()), it, triggers, now)
+                    .warning()
+                    .ifPresent(warnings::add);
             if (it.trigger().news()) {
                 datasets(it)
                         .ifPresent(reader -> {
@@ -67,14 +74,14 @@ public record TriggerReview(
                                             reader,
                                             all.values(),
                                             this::datasets,
-                                            before,
+                                            image,
                                             triggers.partitions());
                             warnings.addAll(ofPartitions(reader, producers));
                             producers
                                     .missing(null)
                                     .filter(input ->
                                             !DeploymentInputs.recorded(
-                                                    input, before, reader.schemes()))
+                                                    input, image, reader.schemes()))
                                     .forEach(input -> examine(reader, input, warnings, waits));
                         });
             }
@@ -90,7 +97,7 @@ public record TriggerReview(
                 deployment,
                 deployment.herd().equals(herd.name())
                         ? herd
-                        : before.herds().get(deployment.herd()));
+                        : image.herds().get(deployment.herd()));
     }
 
     private static List<Problem> ofPartitions(DeploymentDatasets reader, Producers producers) {
@@ -145,7 +152,14 @@ public record TriggerReview(
                             "partition the deployment that writes it, or use 'runi backfill'"
                                     + " for other partitions"));
         }
-        for (String dataset : trigger.datasets()) {
+        warnings.addAll(ofZones(reader, producers));
+        return warnings;
+    }
+
+    private static List<Problem> ofZones(DeploymentDatasets reader, Producers producers) {
+        Deployment deployment = reader.deployment();
+        List<Problem> warnings = new ArrayList<>();
+        for (String dataset : deployment.trigger().datasets()) {
             reader.inputsOf(dataset).stream()
                     .filter(it -> it.window().named())
                     .flatMap(it -> producers.of(it).stream())

@@ -110,7 +110,7 @@ public final class ProjectPlanner {
                         .deployments()
                         .get()
                         .review(
-                                state.image(),
+                                state.image().automation().deployments(),
                                 state.herd(),
                                 previews.stream()
                                         .map(Deployments.Preview::deployment)

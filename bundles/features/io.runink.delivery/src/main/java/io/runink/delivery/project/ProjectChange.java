@@ -95,7 +95,12 @@ record ProjectChange(
     ApplyResult submit(Content content) {
         planning.deployments()
                 .get()
-                .review(image, herd, content.deployments(), List.of(), content.removed())
+                .review(
+                        image.automation().deployments(),
+                        herd,
+                        content.deployments(),
+                        List.of(),
+                        content.removed())
                 .forEach((name, review) -> {
                     if (content.deployments().stream()
                             .anyMatch(it -> it.name().equals(name) && !it.equals(stored(name)))) {

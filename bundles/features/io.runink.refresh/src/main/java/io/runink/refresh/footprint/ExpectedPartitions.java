@@ -2,10 +2,10 @@ package io.runink.refresh.footprint;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
-import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Triggers;
 import io.runink.service.history.EndedRun;

@@ -1,21 +1,20 @@
 package io.runink.refresh.footprint;
 
-import io.runink.api.deploy.TimeWindow;
-import java.util.Optional;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.ConnectorTrait;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.dataset.WriteEffect;
-import io.runink.dataset.WriteEffect;
 import io.runink.spi.connector.ColumnNames;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,33 +1,33 @@
 package io.runink.refresh.footprint;
 
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.Placeholders;
+import io.runink.api.dag.TaskNode;
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.plugin.Plugins;
+import io.runink.api.run.Bindings;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
-import java.util.function.Supplier;
-import io.runink.dataset.PipelineUse;
-import java.util.Optional;
-import io.runink.api.lineage.DatasetOverlap;
-import io.runink.dataset.RunUse;
-import io.runink.api.plugin.Plugins;
-import io.runink.servicekit.context.ServiceContext;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
 import io.runink.dataset.DatasetRecords;
-import java.nio.file.Path;
-import io.runink.api.run.Bindings;
-import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.dataset.PipelineUse;
+import io.runink.dataset.RunUse;
+import io.runink.service.run.RunDefinition;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.partition.Window;
-import org.jspecify.annotations.Nullable;
-import io.runink.api.dag.Placeholders;
-import io.runink.api.dag.Dag;
+import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
-import java.time.ZoneId;
-import io.runink.service.run.RunDefinition;
-import io.runink.api.dag.TaskNode;
-import io.runink.api.dag.Node;
-import java.util.regex.Pattern;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What all partitions of a pipeline have in common, so that it is analyzed once. */
 public final class PipelineShape {

@@ -1,24 +1,24 @@
 package io.runink.refresh.footprint;
 
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.scheme.Schemes;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
-import io.runink.dataset.WriteEffect;
-import java.util.function.BinaryOperator;
-import java.util.Optional;
-import io.runink.dataset.Periods;
-import io.runink.service.run.RunDefinition;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import io.runink.dataset.DatasetRecord;
-import java.util.stream.Stream;
-import java.util.Map;
-import io.runink.api.scheme.Schemes;
-import io.runink.dataset.WeakLayer;
-import java.util.HashMap;
 import io.runink.dataset.DatasetChange;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.Periods;
+import io.runink.dataset.WeakLayer;
+import io.runink.dataset.WriteEffect;
+import io.runink.service.run.RunDefinition;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks up what the dataset records say about the datasets of footprints. Not thread-safe. */
 public final class RecordedChanges {

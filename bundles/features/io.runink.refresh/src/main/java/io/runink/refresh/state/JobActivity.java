@@ -3,11 +3,11 @@ package io.runink.refresh.state;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Backfill;
-import io.runink.api.deploy.Backlog;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
@@ -17,11 +17,13 @@ import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.WorkflowPart;
 import io.runink.service.run.RunDefinition;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -145,7 +147,7 @@ final class JobActivity {
         if (!server) {
             // The next server runs it in any case, which would repeat the effects of a run now.
             job.activity =
-                    triggered && job.footprint().accumulates()
+                    (triggered || unseenFiles(deployed, job)) && job.footprint().accumulates()
                             ? Job.Activity.NEEDS_USER
                             : Job.Activity.IDLE;
             return;
@@ -169,17 +171,7 @@ final class JobActivity {
                                 .anyMatch(it -> between(it.next(), partition, it.last()));
         if (due) {
             // The run may have to wait for an earlier one, which a user must release.
-            boolean stuck =
-                    image.automation().queue().keySet().stream()
-                            .flatMap(it -> Stream.ofNullable(image.runs().get(it)))
-                            .filter(it ->
-                                    RunDefinition.of(it)
-                                            .filter(run ->
-                                                    Deployment.key(run.herd(), run.deployment())
-                                                            .equals(deployed.deployment().key()))
-                                            .isPresent())
-                            .anyMatch(it -> of(it) == Job.Activity.NEEDS_USER);
-            job.activity = stuck ? Job.Activity.NEEDS_USER : Job.Activity.RUNNING;
+            job.activity = stuck(deployed) ? Job.Activity.NEEDS_USER : Job.Activity.RUNNING;
         }
     }
 
@@ -196,6 +188,28 @@ final class JobActivity {
                         && news.published().keySet().containsAll(awaited))
                 || !backlog.changes().isEmpty()
                 || PartitionKey.parse(partition).filter(backlog::ready).isPresent();
+    }
+
+    /** Returns whether the next server takes the files of a partition for new ones. */
+    private static boolean unseenFiles(Deployed deployed, Job job) {
+        String partition = job.definition().partition();
+        Collection<SortedMap<String, String>> consumed =
+                deployed.moments().news().knownBacklog().files().values();
+        return !job.complete
+                && !consumed.isEmpty()
+                && consumed.stream().noneMatch(it -> it.containsKey(partition));
+    }
+
+    private boolean stuck(Deployed deployed) {
+        return image.automation().queue().keySet().stream()
+                .flatMap(it -> Stream.ofNullable(image.runs().get(it)))
+                .filter(it ->
+                        RunDefinition.of(it)
+                                .filter(run ->
+                                        Deployment.key(run.herd(), run.deployment())
+                                                .equals(deployed.deployment().key()))
+                                .isPresent())
+                .anyMatch(it -> of(it) == Job.Activity.NEEDS_USER);
     }
 
     /** A backfill records the partitions for which it could not create a run or a workflow. */

@@ -1,30 +1,30 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.PartRoutes;
-import io.runink.refresh.footprint.Footprint;
-import java.util.Collection;
-import io.runink.api.lineage.DatasetName;
-import java.util.function.Predicate;
-import java.time.Instant;
-import java.util.Objects;
-import io.runink.service.provenance.Erasure;
-import io.runink.api.deploy.TimeWindow;
-import org.jspecify.annotations.Nullable;
-import java.util.HashMap;
-import java.util.Map;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
-import io.runink.service.history.EndedRun;
-import io.runink.servicekit.history.PartDatasets;
 import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.PartRoutes;
+import io.runink.service.history.EndedRun;
+import io.runink.service.provenance.Erasure;
+import io.runink.servicekit.history.PartDatasets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the datasets that the parts of tasks have reported to the footprints of their jobs. */
 final class JobParts {

@@ -1,12 +1,12 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.refresh.footprint.Footprint;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
-import java.time.ZoneId;
 import java.util.Map;
 
 /**

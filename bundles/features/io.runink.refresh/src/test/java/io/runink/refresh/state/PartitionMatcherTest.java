@@ -1,26 +1,26 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
-import io.runink.api.run.Bindings;
-import java.time.Duration;
-import io.runink.barn.state.testing.Samples;
-import io.runink.api.scheme.Schemes;
-import io.runink.support.partition.Window;
-import io.runink.api.deploy.Deployed;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
-import java.util.List;
-import io.runink.api.deploy.Trigger;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Moments;
-import java.time.ZoneId;
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.deploy.Trigger;
+import io.runink.api.run.Bindings;
+import io.runink.api.scheme.Schemes;
+import io.runink.barn.state.testing.Samples;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.run.RunDefinition;
-import java.util.TreeMap;
+import io.runink.support.partition.Window;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PartitionMatcherTest {
     private static final String TABLE = "postgres://localhost/shop/orders";

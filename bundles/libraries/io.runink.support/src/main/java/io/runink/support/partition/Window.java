@@ -5,7 +5,7 @@ import io.runink.api.dag.Edge;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Partition.TimeWindow;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -37,7 +37,8 @@ public record Window(List<String> placeholders, boolean named) {
     /** A placeholder after {@code <}, possibly in a literal such as {@code DATE '…'}. */
     private static final Pattern EXCLUDED =
             Pattern.compile(
-                    "(<\\s*[\\w\\s(]*['\"])\\{(hour|day|month)([+-]\\d{1,3})?}(?=(?:-01)?(?:[T ]00)?(?::00)*Z?['\"])");
+                    "(<\\s*[\\w\\s(]*['\"])\\{(hour|day|month)([+-]\\d{1,3})?}"
+                            + "(?=(?:-01)?(?:[T ]00)?(?::00)*Z?['\"])");
 
     private static final int OFFSET_MIN = -999;
 

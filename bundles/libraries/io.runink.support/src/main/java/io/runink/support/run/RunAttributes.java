@@ -2,8 +2,8 @@ package io.runink.support.run;
 
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.deploy.RunCause;
-import io.runink.api.deploy.TimeWindow;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plan.InternalPurpose;
 import io.runink.api.plugin.ConfigKey;

@@ -3,7 +3,7 @@ package io.runink.support.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.dag.PartitionKey;
-import io.runink.api.deploy.TimeWindow;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.run.Bindings;
 import java.time.Duration;
 import java.time.Instant;

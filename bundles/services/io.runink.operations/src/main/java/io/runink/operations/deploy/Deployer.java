@@ -1,6 +1,5 @@
 package io.runink.operations.deploy;
 
-import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagArchive;
 import io.runink.api.deploy.Deployed;
@@ -34,6 +33,7 @@ import io.runink.servicekit.deploy.DuplicateAppendCheck;
 import io.runink.servicekit.deploy.Overrides;
 import io.runink.servicekit.deploy.OwnOutputCheck;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -86,7 +86,7 @@ public record Deployer(
         new DatasetSubscriptions(context, lineage).require(subscribed(trigger, dag, kept));
         Settings settings = DeploymentSettings.settings(request.rules(), trigger);
         Deployments deployments = scheduling.deployments().get();
-        BarnImage earlier = context.platformBarn().image();
+        Map<String, Deployed> earlier = context.platformBarn().image().automation().deployments();
         Deployed deployed =
                 deployments.deploy(
                         context.who(),
