@@ -3,7 +3,6 @@ package io.runink.dataset;
 import io.runink.api.barn.BarnCommand;
 import io.runink.json.Json;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -28,7 +27,7 @@ public sealed interface DatasetUpdate {
         }
     }
 
-    /** Records that the task of a run has finished these writes, or has stopped writing. */
+    /** Records that a run has finished these writes, or that its task has stopped writing. */
     record End(List<DatasetWrite> writes) implements DatasetUpdate {}
 
     /**
@@ -61,15 +60,10 @@ public sealed interface DatasetUpdate {
         return new BarnCommand.RecordDatasets("", text());
     }
 
-    /** Splits a list into updates of about 256 KiB, because an entry of the log is limited. */
+    /** Splits a list into several updates, because an entry of the log is limited. */
     static <T> List<DatasetUpdate> batches(List<T> items, Function<List<T>, DatasetUpdate> update) {
-        List<DatasetUpdate> all = new ArrayList<>();
-        for (int first = 0, end = 0; first < items.size(); first = end) {
-            for (int bytes = 0; end < items.size() && bytes < 256 * 1024; end++) {
-                bytes += Json.bytes(items.get(end)).length;
-            }
-            all.add(update.apply(List.copyOf(items.subList(first, end))));
-        }
-        return all;
+        return DatasetRecords.split(items, it -> Json.bytes(it).length).stream()
+                .map(update)
+                .toList();
     }
 }

@@ -90,8 +90,7 @@ public final class RecordEditor {
         }
     }
 
-    /** Returns whether the layer of a write has been added. */
-    public boolean begun(DatasetWrite write) {
+    private boolean begun(DatasetWrite write) {
         Layer layer = write.layer(Instant.MIN, Instant.MIN);
         return records.find(write.dataset().id()).stream()
                 .flatMap(it -> it.layers().stream())

@@ -242,7 +242,7 @@ public record PolicyEnforcement(
                         schemes, (on, it) -> Replay.replay(on, on.revision(), it), thirteenth);
         List<BarnRecord> all = triggers.fired(stored.toList(), image);
         if (thirteenth && told.refusal() == null) {
-            all = DatasetChanges.addedTo(all, command, image, at);
+            all = DatasetChanges.addedTo(all, command, image, at, schemes);
         }
         return new Decision(WorkerFacts.withRoles(all, image), told.refusal());
     }

@@ -1,15 +1,13 @@
 package io.runink.agent.commit;
 
-import io.runink.dataset.WeakLayer;
-import io.runink.api.error.Problem;
 import io.runink.agent.error.AgentError;
-import io.runink.dataset.LostChanges;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
+import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plugin.Plugins;
@@ -24,9 +22,11 @@ import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.Form;
+import io.runink.dataset.LostChanges;
 import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RunUse;
 import io.runink.dataset.TaskUse;
+import io.runink.dataset.WeakLayer;
 import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,21 +38,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells the Barn what a run reads and writes. Used only by the thread that supervises the run. */
 public final class DatasetRecorder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatasetRecorder.class);
 
     private final Assignment assignment;
     private final Barn barn;
     private final SecretProvider secrets;
     private final Plugins plugins;
-    private final boolean enabled;
+    private final boolean internal;
     private final Supplier<PipelineUse> pipeline;
     private final Bindings bindings;
     private final DatasetRecords records;
     private final Map<String, String> fingerprints = new HashMap<>();
     private @Nullable RunUse use;
+
+    /** Whether the analysis has failed. The Barn then records the outputs with unknown content. */
+    private boolean failed;
+
+    /** The writes that were too many for the commit, and that {@link #completed} must end. */
+    private List<DatasetWrite> separate = List.of();
 
     /**
      * Does no work yet.
@@ -73,10 +84,7 @@ public final class DatasetRecorder {
         this.plugins = plugins;
         this.records = DatasetRecords.of(image);
         RunOrigin origin = run.origin();
-        this.enabled =
-                records.since().isPresent()
-                        && origin != null
-                        && !RunAttributes.of(origin).internal();
+        this.internal = origin == null || RunAttributes.of(origin).internal();
         Path workspace = Path.of(assignment.workspace());
         this.bindings = Bindings.of(run);
         this.pipeline = () -> new PipelineUse(run.herd(), compiled, bindings, workspace, plugins);
@@ -107,10 +115,24 @@ public final class DatasetRecorder {
 
     /** Analyzes the pipeline while its slices start, so that the commit need not wait for it. */
     public void prepare() {
-        if (enabled) {
-            RunUse.Extent extent = new RunUse.Extent(false, _ -> false, Set.of(), _ -> false);
-            String _ = begin(extent, _ -> true).text();
+        boolean _ = enabled();
+    }
+
+    private boolean enabled() {
+        if (internal || failed || !barn.recordsDatasets()) {
+            return false;
         }
+        try {
+            if (use == null) {
+                RunUse.Extent extent = new RunUse.Extent(false, _ -> false, Set.of(), _ -> false);
+                // The result is not needed, but its serialization loads classes.
+                DatasetUpdate _ = DatasetUpdate.parse(begin(extent, _ -> true).text());
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("the datasets of the run cannot be analyzed", e);
+            failed = true;
+        }
+        return !failed;
     }
 
     private DatasetUpdate.Begin begin(RunUse.Extent extent, Predicate<Node> hasRows) {
@@ -141,7 +163,7 @@ public final class DatasetRecorder {
             Set<String> deleting,
             Set<String> resumed)
             throws InterruptedException {
-        if (!enabled) {
+        if (!enabled()) {
             return "";
         }
         Predicate<String> rejecting =
@@ -149,6 +171,7 @@ public final class DatasetRecorder {
                         report.steps().stream()
                                 .anyMatch(it -> it.step().equals(node) && it.rejected() > 0);
 
+        use().include(DatasetRecords.of(new RetryingBarn(barn).ask(barn::image)));
         Dag dag = use().dag();
         Set<String> losing =
                 report.rows().quarantined() == 0 || LostChanges.retained(dag)
@@ -160,12 +183,59 @@ public final class DatasetRecorder {
                                 assignment.replay() != null, fromStart, deleting, rejecting),
                         it -> losing.contains(it.name()) || mayChange(it, report));
         storeContents();
-        return new DatasetUpdate.Begin(update.reads(), update.writes(), List.copyOf(losing)).text();
+        if (records.batches(update.reads(), DatasetUpdate.Read::dataset).size() <= 1
+                && records.batches(update.writes(), DatasetWrite::dataset).size() <= 1) {
+            return new DatasetUpdate.Begin(update.reads(), update.writes(), List.copyOf(losing))
+                    .text();
+        }
+        // A lost change must be recorded together with the end of its run.
+        Map<Boolean, List<DatasetWrite>> lacking =
+                update.writes().stream()
+                        .collect(Collectors.partitioningBy(it -> losing.contains(it.node())));
+        separate = lacking.getOrDefault(false, List.of());
+        submitBegin(update.reads(), separate);
+        return new DatasetUpdate.Begin(
+                        List.of(), lacking.getOrDefault(true, List.of()), List.copyOf(losing))
+                .text();
+    }
+
+    /** Returns the datasets for the commit of a dry run. */
+    public static String nothing() {
+        return new DatasetUpdate.Begin(List.of(), List.of()).text();
+    }
+
+    /** Ends the writes that the commit of a completed run did not include. */
+    public void completed() throws InterruptedException {
+        if (!separate.isEmpty()) {
+            submitEnd(separate);
+        }
+    }
+
+    private void submitBegin(List<DatasetUpdate.Read> reads, List<DatasetWrite> writes)
+            throws InterruptedException {
+        for (List<DatasetUpdate.Read> some : records.batches(reads, DatasetUpdate.Read::dataset)) {
+            submit(new DatasetUpdate.Begin(some, List.of()));
+        }
+        for (List<DatasetWrite> some : records.batches(writes, DatasetWrite::dataset)) {
+            submit(new DatasetUpdate.Begin(List.of(), some));
+        }
+    }
+
+    /** Without an end, the earlier layers remain. That is no reason to fail a finished effect. */
+    private void submitEnd(List<DatasetWrite> writes) throws InterruptedException {
+        try {
+            storeContents();
+            for (List<DatasetWrite> some : records.batches(writes, DatasetWrite::dataset)) {
+                submit(new DatasetUpdate.End(some));
+            }
+        } catch (RuninkException e) {
+            LOG.warn("the dataset records still list the earlier rows: {}", e.getMessage());
+        }
     }
 
     /** Warns of the stored rows that the run leaves with weaker masks than it applies. */
     public List<Problem> weakMasks(Predicate<String> fromStart, Set<String> deleting) {
-        if (!enabled) {
+        if (!enabled()) {
             return List.of();
         }
         RunUse.Extent extent =
@@ -219,10 +289,7 @@ public final class DatasetRecorder {
         if (task != null) {
             List<DatasetWrite> writes = task.writes(this::own, false);
             storeContents();
-            submit(
-                    DatasetUpdate.batches(
-                            task.reads(), it -> new DatasetUpdate.Begin(it, List.of())));
-            submit(DatasetUpdate.batches(writes, it -> new DatasetUpdate.Begin(List.of(), it)));
+            submitBegin(task.reads(), writes);
         }
     }
 
@@ -234,9 +301,7 @@ public final class DatasetRecorder {
     public void endTask(List<TaskPart> parts, boolean finished) throws InterruptedException {
         TaskUse task = task(parts).orElse(null);
         if (task != null) {
-            List<DatasetWrite> writes = task.writes(this::own, finished);
-            storeContents();
-            submit(DatasetUpdate.batches(writes, DatasetUpdate.End::new));
+            submitEnd(task.writes(this::own, finished));
         }
     }
 
@@ -245,19 +310,20 @@ public final class DatasetRecorder {
     }
 
     private Optional<TaskUse> task(List<TaskPart> parts) {
-        return enabled
+        return enabled()
                 ? TaskNode.of(use().dag()).map(it -> new TaskUse(use(), it, parts))
                 : Optional.empty();
     }
 
     private void storeContents() throws InterruptedException {
-        submit(DatasetUpdate.batches(use().takeContents(), DatasetUpdate.Contents::new));
+        for (DatasetUpdate it :
+                DatasetUpdate.batches(use().takeContents(), DatasetUpdate.Contents::new)) {
+            submit(it);
+        }
     }
 
-    private void submit(List<DatasetUpdate> updates) throws InterruptedException {
-        for (DatasetUpdate update : updates) {
-            BarnCommand command = new BarnCommand.RecordDatasets(assignment.run(), update.text());
-            long _ = new RetryingBarn(barn).ask(() -> barn.submit(command));
-        }
+    private void submit(DatasetUpdate update) throws InterruptedException {
+        BarnCommand command = new BarnCommand.RecordDatasets(assignment.run(), update.text());
+        long _ = new RetryingBarn(barn).ask(() -> barn.submit(command));
     }
 }

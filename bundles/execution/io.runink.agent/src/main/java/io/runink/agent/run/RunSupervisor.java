@@ -314,7 +314,7 @@ public final class RunSupervisor implements Runnable {
                         bookmarks::fromStart,
                         coverage.complete(),
                         bookmarks.moved(processes.reached()).keySet())
-                : "";
+                : DatasetRecorder.nothing();
     }
 
     private List<Problem> holds() {
@@ -388,6 +388,7 @@ public final class RunSupervisor implements Runnable {
         }
         if (completed) {
             context.undo().endLocally(assignment);
+            datasets.completed();
         }
         RunContext.log(LOG, assignment, report.status());
         context.events().of(archive).ended(assignment, report);

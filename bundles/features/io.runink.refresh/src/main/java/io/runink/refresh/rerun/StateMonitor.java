@@ -88,6 +88,8 @@ public final class StateMonitor implements Runnable {
             Instant start = Instant.now();
             if (!image.automation().deployments().isEmpty()) {
                 check(barn, start);
+            } else {
+                reader.importHistory();
             }
             Duration pause = Duration.between(start, Instant.now()).multipliedBy(PAUSE_FACTOR);
             Thread.sleep(pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);

@@ -1,14 +1,5 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.RecordedChanges;
-import io.runink.refresh.footprint.InputFiles;
-import io.runink.refresh.footprint.Footprint;
-import io.runink.refresh.footprint.Footprints;
-import java.util.HashMap;
-import io.runink.servicekit.history.DatasetChangeLog;
-import io.runink.dataset.DatasetRecords;
-import io.runink.api.secret.SecretProvider;
-import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
@@ -18,6 +9,13 @@ import io.runink.api.herd.Herd;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
+import io.runink.api.secret.SecretProvider;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.Footprints;
+import io.runink.refresh.footprint.InputFiles;
+import io.runink.refresh.footprint.RecordedChanges;
 import io.runink.service.Caller;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
@@ -27,8 +25,9 @@ import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
+import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.servicekit.history.PartDatasets;
-import io.runink.dataset.WriteEffect;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
 import java.net.URI;
@@ -37,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -73,8 +73,7 @@ public final class StateReader {
 
     /** Evaluates all herds as if further acceptances had been stored. */
     public synchronized StateSnapshot read(Map<Acceptances, Instant> assumed) {
-        ServiceContext context =
-                new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
+        ServiceContext context = platform();
         context.files().require(FileKind.DAGS);
         // Listing waits until the agent has ended the runs that a crash left open.
         var _ = context.runs().list();
@@ -134,6 +133,18 @@ public final class StateReader {
                 job.accepting = planned;
             }
         }
+    }
+
+    /** Imports the runs of earlier releases into the dataset records, before any of them expire. */
+    public void importHistory() {
+        ServiceContext context = platform();
+        if (context.platformBarn().recordsDatasets()) {
+            DatasetRecords _ = StoredDatasets.read(context);
+        }
+    }
+
+    private ServiceContext platform() {
+        return new ServiceContext(services, Caller.remote(Principal.OWNER, services.kernel()));
     }
 
     /** Returns whether a record can change a state, or end a wait. */

@@ -7,11 +7,14 @@ import io.runink.api.barn.Governance;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.api.scheme.Schemes;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.Periods;
 import io.runink.dataset.RecordEditor;
+import io.runink.support.run.RunAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +35,16 @@ public final class DatasetChanges {
 
     private final BarnImage image;
     private final Instant now;
+    private final Schemes schemes;
     private final RecordEditor editor;
     private final SortedMap<String, String> pending = new TreeMap<>();
     private final List<String> removed = new ArrayList<>();
 
-    private DatasetChanges(BarnImage image, Instant now) {
+    /** The outputs of a run that this command holds. */
+    private List<RunRecord.Publication> staged = List.of();
+
+    private DatasetChanges(BarnImage image, Instant now, Schemes schemes) {
+        this.schemes = schemes;
         this.image = image;
         this.now = now;
         this.editor = new RecordEditor(image);
@@ -46,8 +54,12 @@ public final class DatasetChanges {
      * Returns the records of an accepted command, after the changes of datasets that they imply.
      */
     public static List<BarnRecord> addedTo(
-            List<BarnRecord> records, BarnCommand command, BarnImage image, Instant now) {
-        DatasetChanges changes = new DatasetChanges(image, now);
+            List<BarnRecord> records,
+            BarnCommand command,
+            BarnImage image,
+            Instant now,
+            Schemes schemes) {
+        DatasetChanges changes = new DatasetChanges(image, now, schemes);
         switch (command) {
             case BarnCommand.RecordDatasets it -> changes.apply(it);
             case BarnCommand.CommitRun it -> changes.keep(it.run(), it.datasets());
@@ -99,8 +111,9 @@ public final class DatasetChanges {
     private void follow(BarnRecord record) {
         switch (record) {
             case BarnRecord.RunOpened _ -> start();
-            case BarnRecord.RunCommitting it -> committed(it.run());
-            case BarnRecord.RunReleased it when it.publish() -> committed(it.run());
+            case BarnRecord.RunHeld it -> staged = it.publications();
+            case BarnRecord.RunCommitting it -> committed(it.run(), it.publications());
+            case BarnRecord.RunReleased it -> released(it);
             case BarnRecord.RunEnded it -> ended(it);
             default -> {}
         }
@@ -122,8 +135,35 @@ public final class DatasetChanges {
                 .map(DatasetUpdate.Begin.class::cast);
     }
 
-    private void committed(String run) {
-        pending(run).ifPresent(it -> begin(it, run));
+    private void released(BarnRecord.RunReleased release) {
+        RunRecord run = image.runs().get(release.run());
+        if (run != null && release.publish()) {
+            committed(run.run(), staged.isEmpty() ? run.publications() : staged);
+        } else if (run != null
+                && run.status() == RunStatus.HELD
+                && pending(run.run()).isPresent()) {
+            // Nothing of a discarded run has been visible.
+            removed.add(PENDING + run.run());
+        }
+    }
+
+    private void committed(String run, List<RunRecord.Publication> outputs) {
+        pending(run).ifPresentOrElse(it -> begin(it, run), () -> beginUnknown(run, outputs));
+    }
+
+    /** A run that an earlier release has held has not described its outputs. */
+    private void beginUnknown(String id, List<RunRecord.Publication> outputs) {
+        RunRecord run = image.runs().get(id);
+        if (run == null || RunAttributes.of(run.origin()).internal()) {
+            return;
+        }
+        outputs.stream()
+                .map(it -> it.remote() ? it.target() : "file://" + it.target())
+                .flatMap(it -> Dataset.of(run.herd(), it, schemes).stream())
+                .forEach(it ->
+                        editor.begin(
+                                DatasetWrite.unknown(it, Periods.ALL, run.scenario(), ""),
+                                from(id)));
     }
 
     private void begin(DatasetUpdate.Begin update, String run) {
@@ -155,7 +195,7 @@ public final class DatasetChanges {
                                     now,
                                     run));
                 }
-            } else if (editor.begun(write)) {
+            } else {
                 // A commit can be abandoned halfway.
                 editor.change(write, change(write, run));
             }
