@@ -10,8 +10,6 @@ import io.runink.acceptance.ModelRows.Row;
 import io.runink.acceptance.Violations.Kind;
 import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +49,7 @@ final class DatasetHistory implements GeneratedHistory {
     private final ModelRows model;
     private final ProjectStore store;
     private final DatasetOracle oracle;
+    private final ProjectOperator operator;
     private final ProjectPrivacy privacy;
     private final List<String> log = new ArrayList<>();
 
@@ -78,16 +77,18 @@ final class DatasetHistory implements GeneratedHistory {
         model = new ModelRows(project);
         store = new ProjectStore(files, model);
         oracle = new DatasetOracle(project, model, store, herd, violations);
+        operator = new ProjectOperator(files, store, oracle, herd, violations);
         privacy = new ProjectPrivacy(project, model, oracle, herd, violations);
     }
 
     @Override
     public void play() throws Exception {
-        create();
+        fillSources();
+        operator.create();
         List<ModelPipeline> roots = new ArrayList<>(pipelines(ModelPipeline::isRoot));
         Collections.shuffle(roots, random);
         for (ModelPipeline root : roots) {
-            check(root.partitioning == null ? run(root) : backfill(root, 0, 1));
+            check(root.partitioning == null ? operator.run(root) : operator.backfill(root, 0, 1));
         }
         repair();
         List<Callable<String>> events =
@@ -119,6 +120,7 @@ final class DatasetHistory implements GeneratedHistory {
         }
         privacy.checkRecords();
         repair();
+        privacy.checkRecords();
         if (model.suppressed) {
             certify();
         }
@@ -126,77 +128,19 @@ final class DatasetHistory implements GeneratedHistory {
         checkReports();
     }
 
-    private void create() throws Exception {
-        TestHerd definition = TestHerd.named(project.id, runi);
-        (project.oneIn(2) ? definition.requiringMasks() : definition)
-                .inThreads()
-                .grant("hosts", "localhost:" + files.warehouse().port())
-                .grant("commands", "python3")
-                .grant("runtimes", "dbt")
-                .apply();
-        definition.secret("database", PostgresServer.PASSWORD);
-        putSecret();
-        if (!pipelines(it -> it.kind == ModelPipeline.Kind.DBT).isEmpty()) {
-            String checkout = System.getProperty("runink.checkout");
-            Runi shell = new Runi(runi.folder());
-            shell.program(checkout + "/.ci/test-runtime", "--dbt", ".")
-                    .run(runi.home().toString(), project.id)
-                    .exits(0);
-            Path adapter = Path.of(checkout, "distribution/acceptance/src/test/dbt/adapter");
-            shell.program("cp", "-r").run(adapter.toString(), "adapter").exits(0);
-        }
+    private void fillSources() {
         for (ModelDataset source : project.sources()) {
             Input input = project.downstream(source).getFirst().inputs().getFirst();
             for (String period :
                     input.window() == null
                             ? List.of("2026-01-01", "2026-01-02")
                             : project.periodsWithRows(input)) {
-                for (int person = 0; person < 3; person++) {
+                for (int person = 0; person < ModelRows.PERSONS; person++) {
                     String hour = period.contains("T") ? period : period + "T1" + person;
                     source.rows.add(new Row(++counter, person, counter, hour));
                 }
             }
         }
-        store.createSources();
-        apply();
-    }
-
-    private void putSecret() {
-        TestHerd.named(project.id, runi).secret("people", ModelRows.secret(model.secret));
-    }
-
-    /** Writes the workspace and deploys it. Returns what the command printed. */
-    private String apply() throws IOException {
-        Map<String, String> all = files.all();
-        boolean export = false;
-        for (Map.Entry<String, String> file : all.entrySet()) {
-            export |=
-                    store.write(file.getKey(), file.getValue())
-                            && file.getKey().equals(ProjectFiles.CONTRACTS);
-        }
-        if (export && all.toString().contains(ProjectFiles.EXPORTED)) {
-            Files.deleteIfExists(runi.folder().resolve(ProjectFiles.EXPORTED));
-            runi.run(
-                            "contract",
-                            "export",
-                            ProjectFiles.CONTRACTS,
-                            "--masked",
-                            "--format",
-                            "odcs",
-                            "--out",
-                            ProjectFiles.EXPORTED)
-                    .exits(0);
-        }
-        Runi.Result applied = runi.run("apply");
-        String printed = applied.out() + applied.err();
-        printed.lines()
-                .forEach(it ->
-                        violations.require(
-                                !it.contains("unmasked") && !it.contains("exposes"),
-                                Kind.FALSE_EXPOSURE,
-                                it));
-        applied.exits(0);
-        return printed;
     }
 
     private void check(String event) throws Exception {
@@ -209,40 +153,14 @@ final class DatasetHistory implements GeneratedHistory {
         return project.pipelines.stream().filter(condition).toList();
     }
 
-    private String run(ModelPipeline pipeline) {
-        Runi.Result result = runi.run("deployments", "run", pipeline.deployment().name);
-        requireSuccess(result, oracle.excused.contains(pipeline));
-        return "run " + pipeline;
-    }
-
-    private void requireSuccess(Runi.Result result, boolean excused) {
-        violations.require(result.exit() == 0 || excused, Kind.NEEDLESS_FAILURE, result.toString());
-    }
-
-    private String backfill(ModelPipeline pipeline, int first, int last) {
-        String from = project.periods.get(first);
-        String to = project.periods.get(last);
-        String id =
-                herd.json("backfill", pipeline.name, "--from", from, "--to", to, "--again")
-                        .path("id")
-                        .asText();
-        Waits.await()
-                .pollInterval(Duration.ofMillis(100))
-                .until(() -> {
-                    JsonNode progress = herd.run("backfill", "show", id, "--json").json();
-                    return progress.path("left").asInt() == 0 && progress.path("open").isEmpty();
-                });
-        return "backfill %s from %s to %s".formatted(pipeline, from, to);
-    }
-
     private String runAny() {
         ModelPipeline pipeline =
                 project.pick(pipelines(it -> it.isRoot() || it.partitioning == null));
         if (pipeline.partitioning == null) {
-            return pipeline.deployment().partitioning == null ? run(pipeline) : "";
+            return pipeline.deployment().partitioning == null ? operator.run(pipeline) : "";
         }
         int first = random.nextInt(project.periods.size());
-        return backfill(pipeline, first, Math.min(first + 1, project.periods.size() - 1));
+        return operator.backfill(pipeline, first, Math.min(first + 1, project.periods.size() - 1));
     }
 
     /** Past partitions keep the unpartitioned inputs of their time, so those never change here. */
@@ -304,11 +222,13 @@ final class DatasetHistory implements GeneratedHistory {
         }
         ModelPipeline loader = project.loader(source);
         if (calendar == null) {
-            return ", and " + run(loader);
+            return ", and " + operator.run(loader);
         }
         Input input = loader.inputs().getFirst();
         int period = project.periodsWithRows(input).indexOf(calendar.enclosing(row.hour()));
-        return period < project.periods.size() ? ", and " + backfill(loader, period, period) : "";
+        return period < project.periods.size()
+                ? ", and " + operator.backfill(loader, period, period)
+                : "";
     }
 
     private String resolve() {
@@ -381,7 +301,7 @@ final class DatasetHistory implements GeneratedHistory {
         pipeline.fee++;
         pipelines(it -> it.deployment().equals(pipeline.deployment()))
                 .forEach(it -> oracle.doubt(it.outputs));
-        apply();
+        operator.apply();
         return "change the code of " + pipeline;
     }
 
@@ -395,10 +315,10 @@ final class DatasetHistory implements GeneratedHistory {
         oracle.doubt(project.outputs());
         // A reader that assumes the new mask is refused until its input has it.
         oracle.excused.addAll(pipelines(it -> !it.isRoot() && reads(it, source)));
-        apply();
+        operator.apply();
         ModelPipeline loader = project.loader(source);
         boolean runs = loader.partitioning == null && project.oneIn(2);
-        return "mask phone in " + source + (runs ? ", and " + run(loader) : "");
+        return "mask phone in " + source + (runs ? ", and " + operator.run(loader) : "");
     }
 
     private static boolean reads(ModelPipeline pipeline, ModelDataset dataset) {
@@ -407,7 +327,7 @@ final class DatasetHistory implements GeneratedHistory {
 
     private String replaceSecret() {
         model.secret++;
-        putSecret();
+        operator.putSecret(model.secret);
         for (ModelDataset source : project.sources()) {
             if ((project.keyMask + source.emailMask + source.phoneMask).contains("PSEUDONYM")) {
                 oracle.doubt(project.downstream(source));
@@ -453,7 +373,7 @@ final class DatasetHistory implements GeneratedHistory {
         for (Map.Entry<String, String> file : files.all().entrySet()) {
             store.write(file.getKey(), file.getValue());
         }
-        String printed = runi.run("plan").exits(0).toString() + apply();
+        String printed = runi.run("plan").exits(0).toString() + operator.apply();
         check("change the schedule of " + pipeline);
         String today = days.key(project.created);
         Part skipped = new ModelPipeline.Job(pipeline, today).part(pipeline.outputs.getFirst());
@@ -479,7 +399,9 @@ final class DatasetHistory implements GeneratedHistory {
         }
         store.breakTable(table);
         oracle.excused.addAll(pipelines(it -> reads(it, table)));
-        return "break " + table + (writer.partitioning == null ? ", and " + run(writer) : "");
+        return "break "
+                + table
+                + (writer.partitioning == null ? ", and " + operator.run(writer) : "");
     }
 
     /** Does what Runink recommends, until every dataset is current. */

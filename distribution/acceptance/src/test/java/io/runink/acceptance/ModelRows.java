@@ -21,6 +21,8 @@ final class ModelRows {
     /** The person whom histories erase. */
     static final int ERASED = 0;
 
+    static final int PERSONS = 3;
+
     static final String COLUMNS = "id,person,email,phone,amount,day,hour";
 
     /** A row of a source. The contracts reject a negative amount. */

@@ -1,6 +1,13 @@
 package io.runink.acceptance;
 
+import static io.runink.acceptance.OperatedHerd.items;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.runink.acceptance.ModelDataset.Part;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.IntStream;
 import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -33,7 +40,75 @@ record ProjectPrivacy(
     }
 
     /** Checks that every stored value has a form that the record of its dataset admits. */
-    void checkRecords() {}
+    void checkRecords() {
+        if (GeneratedProject.RELEASED) {
+            return;
+        }
+        Map<ModelDataset, JsonNode> records = new HashMap<>();
+        for (String uri :
+                herd.json("datasets", "list", "--herd", project.id).findValuesAsText("uri")) {
+            project.dataset(uri)
+                    .filter(it -> it.branch != null && !it.isTotal())
+                    .ifPresent(it ->
+                            records.computeIfAbsent(
+                                    it,
+                                    _ -> herd.json("datasets", "show", uri, "--herd", project.id)));
+        }
+        oracle.rows()
+                .forEach((part, rows) -> {
+                    JsonNode record =
+                            records.getOrDefault(part.dataset(), MissingNode.getInstance());
+                    for (String row : part.dataset().isTotal() ? List.<String>of() : rows) {
+                        String[] values = row.split(",", -1);
+                        requireRecorded(record, part, "person", "key", values[1]);
+                        requireRecorded(record, part, "email", "email", values[2]);
+                        requireRecorded(record, part, "phone", "phone", values[3]);
+                    }
+                });
+    }
+
+    private void requireRecorded(
+            JsonNode record, Part part, String column, String marker, String value) {
+        if (value.equals("***")) {
+            return;
+        }
+        String stored =
+                value.startsWith("marker")
+                        ? "clear"
+                        : isCurrentPseudonym(marker, value) ? "pseudonym" : "replaced pseudonym";
+        List<String> admitted =
+                items(record.path("protection"))
+                        .filter(it -> it.path("name").asText().equals(column))
+                        .filter(it -> !marker.equals("key") || it.path("subjectKey").asBoolean())
+                        .flatMap(it -> items(it.path("forms")))
+                        .filter(it -> covers(it.path("hours"), part.key()))
+                        .map(it -> it.at("/masks/0"))
+                        .map(it ->
+                                (it.path("replaced").asBoolean() ? "replaced " : "")
+                                        + it.path("method").asText("clear"))
+                        .toList();
+        violations.require(
+                admitted.contains(stored),
+                Kind.UNRECORDED_FORM,
+                "%s has a %s %s, but its record admits %s"
+                        .formatted(part, stored, column, admitted));
+    }
+
+    private boolean isCurrentPseudonym(String marker, String value) {
+        return IntStream.range(0, ModelRows.PERSONS)
+                .anyMatch(it ->
+                        ModelRows.pseudonym(model.marker(marker, it), model.secret).equals(value));
+    }
+
+    /** An empty list stands for the whole dataset. */
+    private static boolean covers(JsonNode ranges, String key) {
+        String hour = key.contains("T") ? key : key + "T12";
+        return ranges.isEmpty()
+                || items(ranges)
+                        .anyMatch(it ->
+                                it.path("first").asText().compareTo(hour) <= 0
+                                        && hour.compareTo(it.path("last").asText()) <= 0);
+    }
 
     /** Checks that only sources have addresses, and that only rows have keys. */
     void checkPlaces() throws IOException, SQLException {
