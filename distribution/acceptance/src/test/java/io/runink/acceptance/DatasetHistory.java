@@ -121,11 +121,11 @@ final class DatasetHistory implements GeneratedHistory {
         privacy.checkRecords();
         repair();
         privacy.checkRecords();
+        checkReports();
         if (model.suppressed) {
             certify();
         }
         privacy.checkPlaces();
-        checkReports();
     }
 
     private void fillSources() {
@@ -459,6 +459,8 @@ final class DatasetHistory implements GeneratedHistory {
 
     private void checkReports() {
         violations.event = "reports";
+        JsonNode steps = herd.run("refresh", "--dry-run", "--json").json().path("steps");
+        violations.require(steps.isEmpty(), Kind.NO_REMEDY, "a refresh would run " + steps);
         JsonNode retention =
                 herd.run("compliance", "retention", "--herd", project.id, "--json").json();
         List<String> names = new ArrayList<>(retention.findValuesAsText("dataset"));

@@ -94,16 +94,30 @@ record ProjectFiles(
     private String contract(ModelDataset source) {
         return """
         @Contract(id = "%s", version = "%d.0.0") @Label(name = "subject-key", value = "person")
-        record %s(@PrimaryKey long id, %sString person, %sString email, %sString phone,
+        record %s(%s long id, %sString person, %sString email, %sString phone,
             @GreaterThan("0") long amount, String day, String hour) {}
         """
                 .formatted(
                         source,
                         source.phoneMask.isEmpty() ? 1 : 2,
                         type(source),
+                        hasKey(source) ? "@PrimaryKey" : "@Required",
                         mask(project.keyMask),
                         mask(source.emailMask),
                         mask(source.phoneMask));
+    }
+
+    /** Without a key, later runs neither apply corrections nor supersede single rejected rows. */
+    private boolean hasKey(ModelDataset source) {
+        return spelling(source) == 0
+                || project.loader(source).outputs.stream()
+                        .anyMatch(
+                                it -> it.storage == Storage.MERGE || it.storage == Storage.HISTORY);
+    }
+
+    /** Varies how a dataset is declared, without a choice that the model would have to know. */
+    private static int spelling(ModelDataset dataset) {
+        return Integer.bitCount(dataset.name.hashCode()) % 2;
     }
 
     private static String type(ModelDataset source) {
@@ -154,9 +168,12 @@ record ProjectFiles(
     private List<String> triggers(ModelPipeline pipeline) {
         List<String> tags = new ArrayList<>();
         Partitioning calendar = pipeline.partitioning;
+        Input trigger = pipeline.trigger;
+        // A triggered pipeline takes its zone from a schedule or from its trigger.
+        boolean zoned = trigger != null && trigger.spelling() > 0 && !GeneratedProject.RELEASED;
         if (calendar != null) {
             tags.add("@runs(partition=\"%s\")".formatted(calendar.name()));
-            if (pipeline.due != null) {
+            if (pipeline.due != null && !zoned) {
                 ZonedDateTime due = pipeline.due.atZone(calendar.zone());
                 tags.add(
                         "@cron(\"%d %s * * *\", in=\"%s\")"
@@ -166,11 +183,14 @@ record ProjectFiles(
                                         calendar.zone()));
             }
         }
-        Input trigger = pipeline.trigger;
         if (trigger != null) {
             tags.add(
-                    "@on(dataset=\"%s\")"
-                            .formatted(uri(trigger.dataset(), trigger.spelling(), "")));
+                    "@on(dataset=\"%s\"%s)"
+                            .formatted(
+                                    uri(trigger.dataset(), trigger.spelling(), ""),
+                                    zoned && calendar != null
+                                            ? ", in=\"" + calendar.zone() + "\""
+                                            : ""));
         } else if (calendar == null) {
             tags.add("@on(hook=\"%s\")".formatted(pipeline));
         }
@@ -234,7 +254,7 @@ record ProjectFiles(
                                 branch.pipeline().isRoot()
                                         ? branch.inputs().getFirst().earlier()
                                         : 0);
-        String uri = '"' + uri(output, output.name.hashCode() & 1, period) + '"';
+        String uri = '"' + uri(output, spelling(output), period) + '"';
         if (!output.isTable()) {
             return uri;
         }
@@ -320,7 +340,7 @@ record ProjectFiles(
                         branch.inputs().stream()
                                 .map(it -> uri(it.dataset(), it.spelling(), ""))
                                 .collect(joining("\", \"")),
-                        uri(output, output.name.hashCode() & 1, ""));
+                        uri(output, spelling(output), ""));
     }
 
     private static Map<String, String> dbt(ModelPipeline pipeline) {
