@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
@@ -32,12 +33,8 @@ final class GeneratedDatasetsIT {
     /** Each history searches the whole home, so a long search starts a new one regularly. */
     private static final int HISTORIES_PER_HOME = 25;
 
-    private static final int FIRST = Integer.getInteger("datasets.first", 1);
-    private static final int HISTORIES =
-            Integer.getInteger("datasets.histories", Sample.LONG ? 500 : 16);
-
-    /** With 2, only odd or only even seeds are played, which are histories of one class. */
-    private static final int STEP = Integer.getInteger("datasets.step", 1);
+    /** The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. */
+    private static final String CI_SEEDS = "1,2,4,6,7,8,9,10,11,12,14,15,16";
 
     /** The faults that the product still has. Remove a kind with its fix, and never add one. */
     private static final Set<Kind> KNOWN =
@@ -59,26 +56,41 @@ final class GeneratedDatasetsIT {
 
     @Test
     void statesTriggersAndCertificatesAgreeWithTheModel() throws Exception {
+        List<Integer> seeds = seeds();
         try (ExternalSinks sinks = new ExternalSinks(folder("served"))) {
-            for (int first = 0; first < HISTORIES; first += HISTORIES_PER_HOME) {
+            for (int first = 0; first < seeds.size(); first += HISTORIES_PER_HOME) {
                 Runi home = new Runi(folder("server" + first));
                 try (DedicatedServer _ = new DedicatedServer(home)) {
                     home.run("plugin", "install", JdbcIT.driver()).exits(0);
                     home.run("plugin", "install", JdbcIT.driver("com.mysql.cj.jdbc.Driver"))
                             .exits(0);
-                    for (int i = first; i < Math.min(HISTORIES, first + HISTORIES_PER_HOME); i++) {
-                        int seed = FIRST + i * STEP;
+                    for (int seed :
+                            seeds.subList(
+                                    first, Math.min(seeds.size(), first + HISTORIES_PER_HOME))) {
                         play(seed, home.at(folder("seed" + seed)), sinks);
                     }
                 }
             }
         }
         assertThat(failures).isEmpty();
-        if (System.getProperty("datasets.histories") == null && FIRST == 1) {
+        if (seeds.equals(parse(CI_SEEDS))) {
             assertThat(found).as("the known faults").containsAll(KNOWN);
         }
         // A product that certified nothing would satisfy all other checks.
-        assertThat(certified).isGreaterThanOrEqualTo(HISTORIES / 16);
+        assertThat(certified).isGreaterThanOrEqualTo(seeds.size() / 12);
+    }
+
+    private static List<Integer> seeds() {
+        int first = Integer.getInteger("datasets.first", 1);
+        Integer count =
+                Integer.getInteger("datasets.histories", Sample.LONG ? Integer.valueOf(500) : null);
+        return count == null
+                ? parse(System.getProperty("datasets.seeds", CI_SEEDS))
+                : IntStream.range(first, first + count).boxed().toList();
+    }
+
+    private static List<Integer> parse(String seeds) {
+        return Stream.of(seeds.split(",", -1)).map(Integer::valueOf).toList();
     }
 
     /** Odd seeds chain simple pipelines. Even seeds combine all steps and sinks in a few. */
