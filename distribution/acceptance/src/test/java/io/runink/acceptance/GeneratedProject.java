@@ -36,6 +36,8 @@ final class GeneratedProject {
     /** Omits what release 1.1.0 lacks, so that the test can show the faults of that release. */
     static final boolean RELEASED = Boolean.getBoolean("datasets.released");
 
+    private static final ZoneId UTC = ZoneId.of("UTC");
+
     final String id;
     final Instant created = Instant.now();
 
@@ -193,7 +195,7 @@ final class GeneratedProject {
         } else if (pipeline.partitioning != null || !oneIn(3)) {
             pipeline.trigger = respelled(pick(inputs));
         }
-        if (pipeline.partitioning != null && !pipeline.partitioning.zone().equals(ZoneOffset.UTC)) {
+        if (pipeline.partitioning != null && !pipeline.partitioning.zone().equals(UTC)) {
             schedule(pipeline);
         }
     }
@@ -208,7 +210,7 @@ final class GeneratedProject {
         // Without a schedule, the zone is UTC. Only the names of files match across zones.
         boolean utc = !input.isTable() && !before.zone().equals(noon) && oneIn(3);
         return new Partitioning(
-                hourly ? ChronoUnit.HOURS : ChronoUnit.DAYS, utc ? ZoneOffset.UTC : before.zone());
+                hourly ? ChronoUnit.HOURS : ChronoUnit.DAYS, utc ? UTC : before.zone());
     }
 
     private Input input(ModelPipeline reader, ModelDataset dataset) {
