@@ -416,6 +416,14 @@ final class DatasetHistory implements GeneratedHistory {
                     .results()
                     .forEach(it -> Collections.addAll(command, it.group(1), it.group(2)));
             check("refresh: " + refresh.exit());
+            for (ModelDataset table : project.outputs()) {
+                if (table.isKeyed()
+                        && Collections.indexOfSubList(
+                                        command, List.of("--accept", table.writer().name))
+                                > 0) {
+                    store.deleteObsoleteRows(table);
+                }
+            }
             if (command.size() > 1) {
                 check(command + ": " + herd.run(command.toArray(String[]::new)).exit());
             }

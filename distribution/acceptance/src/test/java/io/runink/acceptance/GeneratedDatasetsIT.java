@@ -37,15 +37,7 @@ final class GeneratedDatasetsIT {
     private static final String CI_SEEDS = "1,2,4,6,7,8,9,10,11,12,14,15,16";
 
     /** The faults that the product still has. Remove a kind with its fix, and never add one. */
-    private static final Set<Kind> KNOWN =
-            EnumSet.of(
-                    Kind.FALSELY_CURRENT,
-                    Kind.UNREAL_DATASET,
-                    Kind.MISSING_TRIGGER,
-                    Kind.NEEDLESS_TRIGGER,
-                    Kind.NEEDLESS_FAILURE,
-                    Kind.SKIPPED_PERIOD,
-                    Kind.NO_REMEDY);
+    private static final Set<Kind> KNOWN = EnumSet.of(Kind.UNREAL_DATASET);
 
     @TempDir Path root;
 

@@ -127,6 +127,23 @@ final class ProjectStore implements AutoCloseable {
         broken = table;
     }
 
+    /** Deletes what a refresh cannot correct: earlier versions, and keys that no longer exist. */
+    void deleteObsoleteRows(ModelDataset table) throws SQLException {
+        String ids =
+                model.rebuild(new Part(table, "")).stream()
+                        .map(it -> ", " + it.substring(0, it.indexOf(',')))
+                        .collect(joining());
+        execute(
+                warehouse,
+                "DELETE FROM %s WHERE id NOT IN (0%s)%s"
+                        .formatted(
+                                table,
+                                ids,
+                                table.storage == Storage.HISTORY
+                                        ? " OR valid_to IS NOT NULL"
+                                        : ""));
+    }
+
     /** Returns the sorted rows of every partition that exists. */
     Map<Part, List<String>> read() throws SQLException, IOException {
         Map<Part, List<String>> parts = new HashMap<>();
