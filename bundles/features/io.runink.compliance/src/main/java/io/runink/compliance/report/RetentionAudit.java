@@ -53,7 +53,7 @@ public record RetentionAudit(
         Instant now = Instant.now();
         Map<DatasetName, DatasetRetention> kept = new LinkedHashMap<>();
         for (PipelineRun by : all.versions()) {
-            by.ends()
+            datasets(by)
                     .forEach(node -> {
                         Contract contract =
                                 by.governing(node, "retention").orElse(by.contract(node));
@@ -83,6 +83,13 @@ public record RetentionAudit(
                                 copies,
                                 all.missing(),
                                 evidence));
+    }
+
+    /** Omits the sinks that discard their rows, as a replay's do if it has no rows for them. */
+    private List<Node> datasets(PipelineRun by) {
+        return by.ends()
+                .filter(it -> DatasetName.of(by.absolute(context, it)).isPresent())
+                .toList();
     }
 
     private static DatasetRetention kept(
@@ -115,7 +122,7 @@ public record RetentionAudit(
         RunLabels labels = new RunLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
-            for (Node end : by.ends().toList()) {
+            for (Node end : datasets(by)) {
                 DatasetName dataset = by.dataset(context, end);
                 if (!PipelineRun.personal(by.contract(end)).isEmpty()
                         || !by.keyColumns(end).isEmpty()
