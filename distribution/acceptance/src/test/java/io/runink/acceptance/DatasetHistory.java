@@ -473,6 +473,10 @@ final class DatasetHistory implements GeneratedHistory {
                 herd.run("compliance", "retention", "--herd", project.id, "--json").json();
         List<String> names = new ArrayList<>(retention.findValuesAsText("dataset"));
         retention.path("unlimited").forEach(it -> names.add(it.asText()));
+        names.addAll(
+                herd.run("compliance", "personal", "--herd", project.id, "--json")
+                        .json()
+                        .findValuesAsText("dataset"));
         names.addAll(herd.json("datasets", "list", "--herd", project.id).findValuesAsText("uri"));
         for (String name : names) {
             violations.require(

@@ -227,7 +227,7 @@ final class DatasetOracle {
                 .flatMap(it -> it.job().pipeline().outputs.stream().map(it.job()::part))
                 .filter(it ->
                         !Objects.equals(last.rows().get(it), next.rows().get(it))
-                                || !(certainly || it.dataset().isKeyed()));
+                                || !(certainly || it.dataset().comparesRows()));
     }
 
     private Stream<Job> triggered(Part part) {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,12 +36,7 @@ final class GeneratedDatasetsIT {
     /** The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. */
     private static final String CI_SEEDS = "1,2,4,6,7,8,9,10,11,12,14,15,16";
 
-    /** The faults that the product still has. Remove a kind with its fix, and never add one. */
-    private static final Set<Kind> KNOWN = EnumSet.of(Kind.UNREAL_DATASET);
-
     @TempDir Path root;
-
-    private final Set<Kind> found = EnumSet.noneOf(Kind.class);
 
     private final List<String> failures = new ArrayList<>();
     private int certified;
@@ -65,9 +60,7 @@ final class GeneratedDatasetsIT {
             }
         }
         assertThat(failures).isEmpty();
-        if (seeds.equals(parse(CI_SEEDS))) {
-            assertThat(found).as("the known faults").containsAll(KNOWN);
-        }
+
         // A product that certified nothing would satisfy all other checks.
         assertThat(certified).isGreaterThanOrEqualTo(seeds.size() / 12);
     }
@@ -105,11 +98,8 @@ final class GeneratedDatasetsIT {
                     Duration.ofNanos(System.nanoTime() - begin).toMillis(),
                     history.certified() ? ", certified" : "",
                     violations);
-            found.addAll(violations.kinds);
-            if (!KNOWN.containsAll(violations.kinds)) {
-                failures.add("Seed " + seed + ": " + violations.kinds);
-            }
             if (!violations.kinds.isEmpty()) {
+                failures.add("Seed " + seed + ": " + violations.kinds);
                 System.out.println(history.describe());
             }
         }

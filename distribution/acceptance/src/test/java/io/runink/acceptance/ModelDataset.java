@@ -87,7 +87,11 @@ final class ModelDataset {
         return storage != Storage.FILE;
     }
 
-    /** Whether a commit can tell that it has changed no rows. */
+    /** Whether a commit leaves equal rows as they are. An upsert writes them again. */
+    boolean comparesRows() {
+        return storage == Storage.MERGE || storage == Storage.HISTORY;
+    }
+
     boolean isKeyed() {
         return isTable() && storage != Storage.REPLACE;
     }

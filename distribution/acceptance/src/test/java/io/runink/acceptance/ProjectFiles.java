@@ -110,9 +110,7 @@ record ProjectFiles(
     /** Without a key, later runs neither apply corrections nor supersede single rejected rows. */
     private boolean hasKey(ModelDataset source) {
         return spelling(source) == 0
-                || project.loader(source).outputs.stream()
-                        .anyMatch(
-                                it -> it.storage == Storage.MERGE || it.storage == Storage.HISTORY);
+                || project.loader(source).outputs.stream().anyMatch(ModelDataset::comparesRows);
     }
 
     /** Varies how a dataset is declared, without a choice that the model would have to know. */

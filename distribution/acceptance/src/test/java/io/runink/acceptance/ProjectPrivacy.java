@@ -62,7 +62,10 @@ record ProjectPrivacy(
                         String[] values = row.split(",", -1);
                         requireRecorded(record, part, "person", "key", values[1]);
                         requireRecorded(record, part, "email", "email", values[2]);
-                        requireRecorded(record, part, "phone", "phone", values[3]);
+                        // A task's output inherits only the columns that were personal when it ran.
+                        if (!part.dataset().writer().isTask() || !values[3].startsWith("marker")) {
+                            requireRecorded(record, part, "phone", "phone", values[3]);
+                        }
                     }
                 });
     }
