@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Upgrades a cluster one node at a time while runs start on the others. The earlier releases are
  * built from this repository, unless {@code -Drunink.released=FOLDER} (the first), {@code
- * -Drunink.previous=FOLDER} (the second) or {@code -Drunink.latest=FOLDER} (1.0.0) names a
- * distribution.
+ * -Drunink.previous=FOLDER} (the second), {@code -Drunink.latest=FOLDER} (1.0.0) or {@code
+ * -Drunink.eleventh=FOLDER} (1.1.0) names a distribution.
  */
 @Tag("long")
 final class RollingUpgradeIT {
@@ -112,6 +115,86 @@ final class RollingUpgradeIT {
             assertThat(node.home().resolve("lineage").resolve(early + ".jsonl")).isNotEmptyFile();
             assertThat(run(node, "runs", "lineage", early)).isEqualTo(lineage);
         }
+    }
+
+    @Test
+    void deploymentsContinueAndEarlierRunsAreImportedIntoDatasetRecords() throws Exception {
+        Path previous = distribution("a590a4a", "runink.eleventh");
+        for (int i = 1; i <= 3; i++) {
+            join("n" + i, previous);
+        }
+        Path folder = nodes.getFirst().folder();
+        dailyPipelines(folder);
+        nodes.getFirst().run("deploy", "--scenario", "load.dsl", "--name", "load").exits(0);
+        nodes.getFirst().run("deploy", "--scenario", "mart.dsl", "--name", "mart").exits(0);
+        // Release 1.1.0 triggers the mart for today, so its input must exist.
+        String today = LocalDate.now(ZoneOffset.UTC).toString();
+        load(today);
+        awaitFile(folder.resolve("out/mart/" + today + ".csv"));
+
+        for (int node : new int[] {2, 0, 1}) {
+            Files.delete(folder.resolve("out/mart/" + today + ".csv"));
+            upgrade(node);
+            load(today);
+            awaitFile(folder.resolve("out/mart/" + today + ".csv"));
+            if (node != 1) {
+                growUntilCompared();
+            }
+        }
+        awaitMigration();
+        nodes.getFirst().run("run", "--scenario", "json.dsl").exits(0);
+        load("2026-12-05");
+
+        awaitFile(folder.resolve("out/mart/2026-12-05.csv"));
+        growUntilCompared();
+        for (Runi node : nodes) {
+            JsonNode shown =
+                    run(node, "datasets", "show", "csv://" + folder + "/out/raw/{day}.csv");
+            assertThat(shown.path("protection").findValuesAsText("method")).containsOnly("redact");
+            assertThat(shown.path("contents").toString()).contains(today, "2026-12-05");
+        }
+    }
+
+    private static void dailyPipelines(Path folder) throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), "id,email\n1,guest@example.org\n");
+        Files.writeString(
+                folder.resolve("Guest.java"),
+                """
+                import io.runink.api.*;
+
+                @Contract(id = "guest", version = "1.0.0")
+                record Guest(long id, @Pii @Mask(Masking.REDACT) String email) {}
+                """);
+        Files.writeString(
+                folder.resolve("load.dsl"),
+                """
+                @contract("Guest.java")
+                @on(hook="load")
+                @runs(partition="day")
+                Scenario: Load
+                  @source("csv://guests.csv", contract="Guest")
+                  @step("mask")
+                  @sink("csv://out/raw/{day}.csv")
+                """);
+        Files.writeString(
+                folder.resolve("mart.dsl"),
+                """
+                @contract("Guest.java")
+                @on(dataset="csv://out/raw/")
+                @runs(partition="day")
+                Scenario: Mart
+                  @source("csv://out/raw/{day}.csv", contract="Guest")
+                  @step("mask")
+                  @sink("csv://out/mart/{day}.csv")
+                """);
+    }
+
+    private void load(String day) {
+        nodes.getFirst().run("backfill", "load", "--from", day, "--to", day, "--again").exits(0);
+    }
+
+    private static void awaitFile(Path file) {
+        Waits.await().atMost(Duration.ofSeconds(COMPLETE_SECONDS)).until(() -> Files.exists(file));
     }
 
     private static JsonNode run(Runi node, String... words) {

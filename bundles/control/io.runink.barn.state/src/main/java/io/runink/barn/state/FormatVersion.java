@@ -297,6 +297,12 @@ public final class FormatVersion {
             case BarnRecord.RunOpened it when onEngine(it.run().origin()) -> THIRD;
             case BarnRecord.HerdPut it when competes(it.herd()) -> THIRD;
             case BarnRecord.DeploymentPut it when onEngine(it.deployed().deployment()) -> THIRD;
+            default -> ofFirstThree(record);
+        };
+    }
+
+    private static int ofFirstThree(BarnRecord record) {
+        return switch (record) {
             case BarnRecord.Assigned it when rereads(it.assignment()) -> SECOND;
             case BarnRecord.RunOpened it when it.run().origin() != null -> SECOND;
             case BarnRecord.Assigned it when !it.assignment().partition().isEmpty() -> SECOND;

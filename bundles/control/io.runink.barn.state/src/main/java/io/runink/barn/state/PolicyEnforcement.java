@@ -307,9 +307,7 @@ public record PolicyEnforcement(
     private static Operation operation(BarnCommand command, BarnImage image) {
         return switch (command) {
             case BarnCommand.PutHerd put -> new Operation(Action.HERD_WRITE, put.herd().name(), "");
-            case BarnCommand.PutContract put ->
-                    new Operation(
-                            Action.CONTRACT_WRITE, put.herd(), put.id() + "@" + put.version());
+            case BarnCommand.PutContract put -> register(put.herd(), put.id(), put.version());
             case BarnCommand.PutDag put ->
                     new Operation(Action.CONTRACT_WRITE, put.herd(), put.scenario());
             case BarnCommand.OpenRun open -> start(open.herd(), open.scenario());
@@ -389,6 +387,10 @@ public record PolicyEnforcement(
         return change instanceof TaskChange.Decide it
                 ? new Operation(Action.RUN_RELEASE, herd, it.run())
                 : work(herd, change.run());
+    }
+
+    private static Operation register(String herd, String contract, String version) {
+        return new Operation(Action.CONTRACT_WRITE, herd, contract + "@" + version);
     }
 
     private static Operation node(String on) {

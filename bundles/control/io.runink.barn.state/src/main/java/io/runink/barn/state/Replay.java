@@ -74,12 +74,7 @@ public final class Replay {
             case HerdPut put -> herd(image, index, put.herd());
             case ContractPut put -> contract(image, index, put);
             case DagPut put -> dag(image, index, put);
-            case RunOpened opened ->
-                    runs(
-                            image,
-                            index,
-                            with(image.runs(), opened.run().run(), opened.run()),
-                            image.assignments());
+            case RunOpened opened -> opened(image, index, opened.run());
             case RunQueued queued -> RunQueue.queued(image, index, queued);
             case RunCancelling cancelling -> RunQueue.cancelling(image, index, cancelling);
             case BarnRecord.NodePut put -> Nodes.put(image, index, put.node());
@@ -132,6 +127,10 @@ public final class Replay {
                     governed(image, index, DatasetChanges.replay(image.governance(), put));
             case Compacted _ -> advanced(image, index);
         };
+    }
+
+    private static BarnImage opened(BarnImage image, long index, RunRecord run) {
+        return runs(image, index, with(image.runs(), run.run(), run), image.assignments());
     }
 
     private static BarnImage workflow(BarnImage image, long index, Workflow workflow) {
