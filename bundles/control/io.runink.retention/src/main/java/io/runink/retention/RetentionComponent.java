@@ -1,9 +1,9 @@
 package io.runink.retention;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import io.runink.support.run.QueueExpiry;
-import io.runink.api.command.ServiceLookup;
 import io.runink.api.evolution.Kept;
-import java.time.Duration;
 import io.runink.api.barn.Barn;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.command.Retention;
@@ -117,6 +117,12 @@ public final class RetentionComponent implements Retention {
         int logs$_$mib() default 0;
     }
 
+    private static final QueueExpiry ABSENT =
+            _ -> {
+                throw new IllegalStateException("the quarantine service is absent");
+            };
+
+    private final AtomicReference<QueueExpiry> expiry = new AtomicReference<>(ABSENT);
     private final Sweeper sweeper;
 
     @Activate
@@ -125,7 +131,6 @@ public final class RetentionComponent implements Retention {
             @Reference HomeReplica replica,
             @Reference NodeLink link,
             @Reference IndexedCatalog catalog,
-            @Reference ServiceLookup lookup,
             Map<String, ?> properties) {
         sweeper =
                 new Sweeper(
@@ -135,11 +140,7 @@ public final class RetentionComponent implements Retention {
                         link::leads,
                         kernel.server() ? null : kernel.home().resolve("run/swept"),
                         InstantSource.system());
-        sweeper.expiry(files ->
-                lookup.await(QueueExpiry.class, Duration.ofSeconds(30))
-                        .orElseThrow(
-                                () -> new IllegalStateException("the quarantine service is absent"))
-                        .expiring(files));
+        sweeper.expiry(files -> Objects.requireNonNull(expiry.get()).expiring(files));
         configure(properties);
     }
 
@@ -160,6 +161,16 @@ public final class RetentionComponent implements Retention {
 
     void unsetBarn(Barn barn) {
         sweeper.withoutBarn(barn);
+    }
+
+    /** Binds the service that records lost changes. Without it, no rejected rows are deleted. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void setExpiry(QueueExpiry service) {
+        expiry.set(service);
+    }
+
+    void unsetExpiry(QueueExpiry service) {
+        expiry.compareAndSet(service, ABSENT);
     }
 
     @Deactivate

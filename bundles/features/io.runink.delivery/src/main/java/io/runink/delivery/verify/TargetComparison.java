@@ -80,7 +80,8 @@ record TargetComparison(
         boolean lost = counts.rejected() > 0 && losing.test(target.sink);
         if (lost) {
             notes.add(
-                    "the target lacks rejected changes that are not retained; correct their rows in the source, and run 'runi refresh'");
+                    "the target lacks rejected changes that are not retained; correct their"
+                            + " rows in the source, and run 'runi refresh'");
         }
         TargetVerdict verdict =
                 counts.differences() > 0 || lost
