@@ -27,7 +27,8 @@ final class StoredRowStatesIT extends ItemPipelines {
                 """
                 import io.runink.api.*;
                 @Contract(id = "%s", version = "%s") @Label(name = "subject-key", value = "id")
-                record Item(@PrimaryKey long id, @GreaterThan("0") long amount, long version, %s String note) {}
+                record Item(@PrimaryKey long id, @GreaterThan("0") long amount, long version,
+                    %s String note) {}
                 """
                         .formatted(herd.name(), version, marks));
     }
