@@ -2,6 +2,7 @@ package io.runink.api.lineage;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.plan.InternalPurpose;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.ReleasedSchemes;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,10 @@ import java.util.stream.Stream;
 public record DatasetName(String namespace, String name) {
 
     private static final String FILE = "file";
+
+    /** The rejected rows of an audit, in a directory of the home that is named by a UUID. */
+    private static final Pattern AUDIT =
+            Pattern.compile("/audit/[0-9a-f-]{36}/rejections\\.jsonl$");
 
     public DatasetName {
         Objects.requireNonNull(namespace, "namespace is null");
@@ -39,6 +45,17 @@ public record DatasetName(String namespace, String name) {
                         DatasetUri.parse(uri)
                                 .filter(parsed -> !parsed.discards())
                                 .map(DatasetName::of));
+    }
+
+    /**
+     * Returns whether a URI or a path only stands in for a dataset: it discards rows, or it is a
+     * temporary file of an internal run. No record, lineage or report lists such a location.
+     */
+    public static boolean standIn(String location) {
+        return location.equals(DatasetUri.DISCARD.toString())
+                || DatasetUri.parse(location).filter(DatasetUri::discards).isPresent()
+                || InternalPurpose.scratch(location)
+                || AUDIT.matcher(location).find();
     }
 
     private static DatasetName of(DatasetUri uri) {

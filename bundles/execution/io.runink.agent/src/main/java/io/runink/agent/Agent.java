@@ -102,7 +102,7 @@ final class Agent implements RunMonitor, AutoCloseable {
         this.copies = new RunPrefetcher(services.depot(), services.plugins(), kernel.server());
         this.barn = services.barn();
         this.name = barn.node();
-        this.events = new RunEventPublisher(this.dags::of, listeners, services.replica());
+        this.events = new RunEventPublisher(this.dags::of, listeners, services.replica(), barn);
         this.clock = clock;
         this.files = new FileWaits(barn, clock);
         this.sinks = new SinkSlices(services, this.dags::of, kernel.home());

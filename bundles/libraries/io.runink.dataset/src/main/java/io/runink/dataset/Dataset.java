@@ -2,6 +2,7 @@ package io.runink.dataset;
 
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
 import java.util.Locale;
@@ -19,13 +20,13 @@ public record Dataset(DatasetId id, String uri, String part) {
     public static final String QUERY = "(query)";
 
     /**
-     * Returns the dataset at an absolute URI; empty if rows that are written there are discarded.
+     * Returns the dataset at an absolute URI; empty for a {@link DatasetName#standIn}.
      *
      * @param catalog see {@link DatasetOverlap#catalog}
      */
     public static Optional<Dataset> of(
             String herd, String uri, String catalog, String part, Schemes schemes) {
-        if (uri.isEmpty() || local(uri).filter(DatasetUri::discards).isPresent()) {
+        if (uri.isEmpty() || DatasetName.standIn(uri)) {
             return Optional.empty();
         }
         // A file is the same in whichever format it is read.

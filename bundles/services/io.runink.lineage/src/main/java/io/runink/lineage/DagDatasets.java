@@ -32,9 +32,12 @@ record DagDatasets(
         return dag.scenario() + "." + node;
     }
 
-    /** Returns the external dataset that a node reads or writes, or empty if rows are discarded. */
+    /** Returns the external dataset that a node reads or writes; empty for a stand-in. */
     Optional<DatasetName> outside(Node node, String written) {
         String uri = uris.getOrDefault(node.name(), written);
+        if (DatasetName.standIn(uri)) {
+            return Optional.empty();
+        }
         // A URI such as wait://wait only repeats the name of its task.
         if (TaskNode.of(node).filter(it -> uri.equals(it.name() + "://" + it.name())).isPresent()) {
             return Optional.empty();

@@ -1,17 +1,17 @@
 package io.runink.lineage;
 
+import io.runink.lineage.catalog.DatasetCatalog;
+import io.runink.lineage.catalog.DatasetReference;
 import io.runink.lineage.catalog.PipelineDatasets;
 import io.runink.lineage.catalog.PipelineState;
 import io.runink.service.Caller;
 import io.runink.service.Page;
+import io.runink.service.catalog.DatasetDetail;
 import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.lineage.TraceError;
+import io.runink.service.refresh.DatasetStates;
 import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.lineage.catalog.DatasetCatalog;
-import io.runink.lineage.catalog.DatasetReference;
-import io.runink.service.catalog.DatasetDetail;
-import io.runink.service.refresh.DatasetStates;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;

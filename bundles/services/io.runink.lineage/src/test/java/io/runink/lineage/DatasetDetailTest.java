@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.runink.api.Masking;
 import io.runink.api.access.Action;
 import io.runink.api.access.Authorizer;
 import io.runink.api.access.Principal;
 import io.runink.api.access.Verdict;
 import io.runink.api.barn.BarnCommand;
-import io.runink.api.Masking;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.herd.Herd;
 import io.runink.api.scheme.Schemes;

@@ -2,6 +2,7 @@ package io.runink.cli.run;
 
 import io.runink.api.contract.Action;
 import io.runink.api.files.UnreadFiles;
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.cli.command.Folders;
@@ -193,7 +194,7 @@ public final class RunScreen {
                     numbers.count(output.rows()),
                     // The size in an external system is unknown.
                     output.sha256().isEmpty() ? "-" : numbers.bytes(output.bytes()),
-                    shown(output.uri()));
+                    DatasetName.standIn(output.uri()) ? "(discarded)" : shown(output.uri()));
         }
         table.print(console.out(), "  ");
         Table changed = new Table("OUTPUT", " INSERTED", " UPDATED", " UNCHANGED", " DELETED");

@@ -215,14 +215,14 @@ final class KeySearch {
      */
     Map<String, String> inOtherColumns(PipelineRun by) {
         Map<String, String> found = new HashMap<>();
-        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+        for (Node.Source source : by.sources().toList()) {
             for (Field column : otherColumns(by.contract(source))) {
                 if (!of(by, source, List.of(column)).rows().isEmpty()) {
                     found.put(by.dataset(context, source).uri(), specify(column));
                 }
             }
         }
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
             if (!dataset.local() || !by.changesValues(sink)) {
                 continue;
@@ -263,7 +263,7 @@ final class KeySearch {
     Set<Long> inGolden(Path golden, VisiblePipelines all) {
         Set<Long> lines = new TreeSet<>();
         for (PipelineRun by : all.list()) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node.Source source : by.sources().toList()) {
                 String uri = by.scheme(source) + "://" + golden;
                 Contract contract = by.contract(source);
                 if (!golden.endsWith(source.name() + ".csv")

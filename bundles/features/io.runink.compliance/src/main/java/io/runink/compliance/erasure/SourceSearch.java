@@ -99,7 +99,7 @@ record SourceSearch(
     Set<RowSearch.Found> unambiguous(Collection<RowSearch.Found> stored, List<PipelineRun> runs) {
         Set<RowSearch.Found> kept = new LinkedHashSet<>(stored);
         for (PipelineRun by : runs) {
-            for (Node source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node source : by.sources().toList()) {
                 if (!kept.isEmpty() && !SourceFormat.part(source).isEmpty()) {
                     Predicate<Path> read =
                             DatasetOverlap.matcher(by.allPartitions(context, source));
@@ -115,7 +115,7 @@ record SourceSearch(
     Set<RowSearch.Found> positions(List<PipelineRun> runs) {
         Set<RowSearch.Found> all = new LinkedHashSet<>();
         for (PipelineRun by : runs) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node.Source source : by.sources().toList()) {
                 List<Field> keys = search.key().columns(by.contract(source));
                 if (!keys.isEmpty() && search.canRead(by, source)) {
                     all.addAll(result(by, source, keys).rows());

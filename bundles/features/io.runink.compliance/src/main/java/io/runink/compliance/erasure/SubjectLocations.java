@@ -1,16 +1,16 @@
 package io.runink.compliance.erasure;
 
-import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.InputFile;
 import io.runink.api.run.RunReport;
-import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.RunLabels;
+import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.PersonReport.LocationKind;
 import io.runink.service.compliance.PersonReport.PersonLocation;
@@ -371,10 +371,7 @@ final class SubjectLocations {
                         .filter(it -> !it.source() && !it.masked() && it.dataset().equals(dataset))
                         .map(PersonalColumn::column);
         List<Node.Sink> sinks =
-                by.dag()
-                        .nodes(Node.Sink.class)
-                        .filter(it -> by.dataset(context, it).equals(dataset))
-                        .toList();
+                by.sinks().filter(it -> by.dataset(context, it).equals(dataset)).toList();
         // The rows of earlier runs may lack a mask that this one applies.
         Stream<String> earlier = sinks.stream().flatMap(it -> masks.clear(by, it));
         return Stream.of(

@@ -10,10 +10,10 @@ import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -197,11 +197,10 @@ final class SubjectRows {
         Set<Node> opaque = new HashSet<>();
         List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
-                by.dag()
-                        .nodes(Node.Sink.class)
+                by.sinks()
                         .filter(it -> !locations.undeclared(by, by.dataset(context, it)).isEmpty())
                         .toList();
-        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+        for (Node.Source source : by.sources().toList()) {
             Set<RowSearch.Found> found = new LinkedHashSet<>();
             if (!searchSource(by, source, inputs, found)) {
                 opaque.add(source);
@@ -224,7 +223,7 @@ final class SubjectRows {
             return;
         }
         Optional<List<Path>> changed = inputs.changed(by);
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
             if (!dataset.local() && !undeclared.contains(sink) && !inputs.reach(by, sink)) {
                 continue;

@@ -241,7 +241,7 @@ record SubjectValueSearch(
         Map<List<Object>, List<SourceFormat>> readers = new HashMap<>();
         Map<List<Object>, Read> read = new LinkedHashMap<>();
         for (PipelineRun by : all) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node.Source source : by.sources().toList()) {
                 List<Object> place =
                         List.of(
                                 by.allPartitions(context, source),

@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.api.access.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Node;
@@ -9,6 +8,7 @@ import io.runink.api.flow.DatasetKey;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.pipeline.CopiedKeys;
+import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
@@ -91,7 +91,7 @@ public final class Suppressions {
                             .forEach(it -> compared.add(ErasureScope.name(contract, it)));
                 }
             }
-            by.dag().nodes(Node.Source.class).forEach(it -> sources.addAll(keys(person, by, it)));
+            by.sources().forEach(it -> sources.addAll(keys(person, by, it)));
         }
         Set<DatasetKey> uncertain = new HashSet<>();
         for (OtherSource it : all.others()) {

@@ -27,7 +27,7 @@ record UndeclaredKeys(ServiceContext context, Supplier<RowTracking> tracking, Ke
                     .allMatch(it -> search.key().scope().undeclared(it).isEmpty())) {
                 continue;
             }
-            for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+            for (Node.Sink sink : by.sinks().toList()) {
                 OutputColumns output =
                         OutputColumns.of(context.plugins(), context.platformBarn(), by, sink);
                 for (Field column : by.contract(sink).fields()) {
@@ -52,8 +52,7 @@ record UndeclaredKeys(ServiceContext context, Supplier<RowTracking> tracking, Ke
             throws IOException {
         DatasetName dataset = by.dataset(context, sink);
         if (!dataset.local()) {
-            // Discarded output has no namespace.
-            return !dataset.namespace().isEmpty();
+            return true;
         }
         RowTracking.RunTracker run = tracking.get().track(context.caller(), by.run(), by.dag());
         if (!by.remains(context, sink) || run.present(sink.name()) == 0) {

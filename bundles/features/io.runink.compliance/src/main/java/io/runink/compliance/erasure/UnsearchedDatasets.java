@@ -51,8 +51,7 @@ record UnsearchedDatasets(
         }
         unsearched.keySet().removeIf(it -> excluded.getOrDefault(it, false));
         LegalHolds holds = new LegalHolds(context, pipelines.list());
-        runs.forEach(
-                by -> by.dag().nodes(Node.Sink.class).forEach(it -> addDirectories(by, it, holds)));
+        runs.forEach(by -> by.sinks().forEach(it -> addDirectories(by, it, holds)));
         runs.forEach(by -> by.ends().forEach(it -> addCondition(by, it, holds)));
     }
 

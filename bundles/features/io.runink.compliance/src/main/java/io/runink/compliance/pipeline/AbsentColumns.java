@@ -64,7 +64,7 @@ public record AbsentColumns(ServiceContext context, DatasetServices datasets) {
     public Map<String, String> in(List<PipelineRun> pipelines, Predicate<Contract> searched) {
         Map<String, String> gaps = new TreeMap<>();
         for (PipelineRun by : pipelines) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node.Source source : by.sources().toList()) {
                 SourceFormat format = new SourceFormat(by, source);
                 if (searched.test(format.contract())
                         && format.personal().findAny().isPresent()

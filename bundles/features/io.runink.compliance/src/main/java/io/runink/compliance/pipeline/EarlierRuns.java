@@ -131,7 +131,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
             }
         }
         Stream<Path> now =
-                Stream.concat(by.dag().nodes(Node.Sink.class), by.dag().nodes(Node.Dlq.class))
+                Stream.concat(by.sinks(), by.dag().nodes(Node.Dlq.class))
                         .filter(Node::appends)
                         .flatMap(it -> folders(context, by, it));
         // Earlier versions of the pipeline may have appended to other directories.
@@ -216,11 +216,9 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
             SubjectKey key,
             Set<DatasetName> produced,
             Map<String, String> unsearched) {
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
-            // Discarded output has no namespace.
             if (!dataset.local()
-                    && !dataset.namespace().isEmpty()
                     && hasPersons(by, sink, context, produced)
                     && !replaces(context, by, sink)) {
                 List<Field> keys = key.columns(by.contract(sink));
@@ -281,7 +279,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
             PipelineRun by,
             Set<DatasetName> produced,
             Map<String, String> unsearched) {
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             List<DatasetName> files =
                     pattern(context, by, sink, by.everyUri(context, sink)).stream()
                             .flatMap(it -> DatasetFiles.of(it).stream())

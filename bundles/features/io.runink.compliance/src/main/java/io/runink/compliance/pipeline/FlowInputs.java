@@ -119,8 +119,7 @@ final class FlowInputs {
 
     private Stream<Node.Source> sources(
             PipelineRun by, DataFlow flow, Predicate<Node.Source> wanted) {
-        return by.dag()
-                .nodes(Node.Source.class)
+        return by.sources()
                 .filter(it -> wanted.test(it) && flow.from().contains(by.dataset(context, it)));
     }
 

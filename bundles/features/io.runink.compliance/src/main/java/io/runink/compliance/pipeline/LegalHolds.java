@@ -122,7 +122,7 @@ public final class LegalHolds {
 
     private List<String> heldOutputs(PipelineRun by) {
         List<String> names = new ArrayList<>();
-        for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
             if ((!dataset.local() || (!sink.appends() && mayExist(dataset)))
                     && ColumnLabels.of(by.dag()).held(sink).isEmpty()
@@ -154,8 +154,7 @@ public final class LegalHolds {
 
     /** Returns the reason for the hold on the rows that a run rejected from a source; or empty. */
     public String ofRejected(PipelineRun by, String source) {
-        return by.dag()
-                .nodes(Node.Source.class)
+        return by.sources()
                 .filter(it -> it.name().equals(source))
                 .flatMap(node ->
                         Stream.concat(

@@ -82,8 +82,7 @@ public record OtherSource(PipelineRun by, Node.Source node, Selection selection)
     }
 
     private static Stream<Node.Source> personal(PipelineRun by) {
-        return by.dag()
-                .nodes(Node.Source.class)
+        return by.sources()
                 .filter(it ->
                         SubjectScope.possible(by.contract(it))
                                 && DatasetLabel.identified(it, by.uri(it)));

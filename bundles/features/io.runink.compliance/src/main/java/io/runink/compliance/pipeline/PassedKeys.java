@@ -37,7 +37,7 @@ public final class PassedKeys {
     private boolean add(PipelineRun by) {
         ColumnLabels labels = by.columns(context.plugins());
         boolean added = false;
-        for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node sink : by.sinks().toList()) {
             for (Field column : by.contract(sink).fields()) {
                 if (labels.keys(sink, column.name()).stream().anyMatch(ColumnOrigin::likely)
                         || passes(by, labels, sink, column)) {
@@ -58,8 +58,7 @@ public final class PassedKeys {
     /** Returns the columns of an output that have a key of which only an earlier pipeline knows. */
     public Stream<String> undeclared(PipelineRun by, DatasetName output) {
         ColumnLabels labels = by.columns(context.plugins());
-        return by.dag()
-                .nodes(Node.Sink.class)
+        return by.sinks()
                 .filter(sink -> by.dataset(context, sink).equals(output))
                 .flatMap(sink ->
                         by.contract(sink).fields().stream()

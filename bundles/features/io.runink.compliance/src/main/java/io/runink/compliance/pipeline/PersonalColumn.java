@@ -52,7 +52,7 @@ public record PersonalColumn(
     /** Returns the personal columns that a run reads and writes. */
     public static List<PersonalColumn> of(ServiceContext context, PipelineRun by) {
         List<PersonalColumn> columns = new ArrayList<>();
-        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+        for (Node.Source source : by.sources().toList()) {
             Contract contract = by.contract(source);
             DatasetName dataset = by.dataset(context, source);
             Map<String, AppliedMask.Stored> stored = AppliedMask.Stored.claimedBy(contract);
@@ -106,7 +106,7 @@ public record PersonalColumn(
         List<PersonalColumn> columns = new ArrayList<>();
         RunLabels labels = new RunLabels(context, all);
         for (PipelineRun by : all.versions()) {
-            for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+            for (Node.Sink sink : by.sinks().toList()) {
                 DatasetName dataset = by.dataset(context, sink);
                 if (by.flows().stream().noneMatch(it -> it.to().equals(dataset))) {
                     continue;

@@ -1,7 +1,6 @@
 package io.runink.compliance.pipeline;
 
 import io.runink.api.dag.DatasetFiles;
-import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.flow.SubjectScope;
@@ -169,8 +168,7 @@ public final class PersonalOutputs {
         Coverage coverage = coverage();
         Map<String, Set<DatasetName>> traced = new HashMap<>();
         for (PipelineRun by : runs) {
-            by.dag()
-                    .nodes(Node.Source.class)
+            by.sources()
                     .filter(it -> !SubjectScope.declared(by.contract(it)).isEmpty())
                     .map(it -> by.dataset(context, it))
                     .filter(DatasetName::local)

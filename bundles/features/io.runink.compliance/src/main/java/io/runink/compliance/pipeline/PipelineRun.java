@@ -160,9 +160,23 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
                 .toList();
     }
 
-    /** The sources and sinks. */
+    /** The sources and sinks that have a dataset. */
     public Stream<Node> ends() {
-        return Stream.concat(dag.nodes(Node.Source.class), dag.nodes(Node.Sink.class));
+        return Stream.concat(sources(), sinks());
+    }
+
+    /** The sources that have a dataset. */
+    public Stream<Node.Source> sources() {
+        return dag.nodes(Node.Source.class).filter(this::hasDataset);
+    }
+
+    /** The sinks that have a dataset. A replay discards the rows of those that it does not need. */
+    public Stream<Node.Sink> sinks() {
+        return dag.nodes(Node.Sink.class).filter(this::hasDataset);
+    }
+
+    private boolean hasDataset(Node node) {
+        return !DatasetName.standIn(template(node));
     }
 
     /** Returns the URI of a source or sink in this run. */

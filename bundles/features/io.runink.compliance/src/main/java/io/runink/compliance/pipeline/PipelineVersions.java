@@ -89,7 +89,7 @@ final class PipelineVersions {
     /** Lineage has only the latest run that appended to a dataset; its DAG supplies the rest. */
     private List<DataFlow> accumulated(PipelineRun by) {
         Set<DatasetName> datasets = new HashSet<>();
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
             if (dataset.local() ? sink.appends() && mayExist(dataset) : !replaced(dataset)) {
                 datasets.add(dataset);
@@ -109,8 +109,7 @@ final class PipelineVersions {
     private boolean replaced(DatasetName dataset) {
         return last.stream()
                 .anyMatch(by ->
-                        by.dag()
-                                .nodes(Node.Sink.class)
+                        by.sinks()
                                 .filter(it -> by.dataset(context, it).equals(dataset))
                                 .anyMatch(it -> EarlierRuns.replaces(context, by, it)));
     }

@@ -138,7 +138,7 @@ public record RunInputs(
         }
         List<Path> changed = new ArrayList<>();
         ErasureLog log = erasures.get();
-        for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+        for (Node.Source source : by.sources().toList()) {
             boolean persons = hasPersons(by, source);
             for (InputFile file : index.inputs(source.name())) {
                 Path path = Path.of(file.path());

@@ -71,7 +71,7 @@ public final class RunKeys {
         }
         ColumnLabels labels = by.columns(context.plugins());
         List<DatasetKey> keys = new ArrayList<>();
-        for (Node sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node sink : by.sinks().toList()) {
             String uri =
                     DatasetOverlap.extent(
                             sink, by.allPartitions(context, sink), by.schemes(context));

@@ -34,7 +34,7 @@ public record UnreadChanges(Map<String, String> gaps, Map<String, String> assume
             Predicate<String> suppresses) {
         UnreadChanges found = new UnreadChanges(new TreeMap<>(), new TreeMap<>());
         for (PipelineRun by : all.list()) {
-            for (Node.Source source : by.dag().nodes(Node.Source.class).toList()) {
+            for (Node.Source source : by.sources().toList()) {
                 if (source.changes().isEmpty()
                         || !RunInputs.hasPersons(by, source)
                         || key.excludes(by, source)) {

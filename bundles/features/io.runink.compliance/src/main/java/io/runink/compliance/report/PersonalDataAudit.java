@@ -1,8 +1,5 @@
 package io.runink.compliance.report;
 
-import io.runink.api.secret.SecretProvider;
-import io.runink.compliance.pipeline.StoredMasks;
-import io.runink.dataset.WeakLayer;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
@@ -15,14 +12,17 @@ import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.Disclosure;
 import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.secret.SecretProvider;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PartOutputs;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.RunLabels;
+import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.dataset.WeakLayer;
 import io.runink.service.compliance.Coverage;
 import io.runink.service.compliance.MaskingReport;
 import io.runink.service.compliance.MaskingReport.MaskingFault;
@@ -177,7 +177,7 @@ public record PersonalDataAudit(
             VisiblePipelines all, StoredMasks stored, List<MaskingFault> known) {
         Set<MaskingFault> faults = new LinkedHashSet<>();
         for (PipelineRun by : all.list()) {
-            for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+            for (Node.Sink sink : by.sinks().toList()) {
                 String uri = by.dataset(context, sink).uri();
                 for (WeakLayer weak : stored.weak(by, sink)) {
                     if (weak.layer().pipeline().equals(by.run().scenario())) {
@@ -271,11 +271,10 @@ public record PersonalDataAudit(
     private List<MaskingFault> cards(
             PipelineRun by, List<String> scanned, Map<String, String> unsearched) {
         List<MaskingFault> faults = new ArrayList<>();
-        for (Node.Sink sink : by.dag().nodes(Node.Sink.class).toList()) {
+        for (Node.Sink sink : by.sinks().toList()) {
             DatasetName dataset = by.dataset(context, sink);
             String uri = dataset.uri();
-            // Discarded output has no namespace.
-            if (dataset.namespace().isEmpty() || scanned.contains(uri)) {
+            if (scanned.contains(uri)) {
                 continue;
             }
             if (!dataset.local()) {

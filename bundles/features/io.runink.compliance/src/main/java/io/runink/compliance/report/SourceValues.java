@@ -83,8 +83,7 @@ final class SourceValues {
         all.list().forEach(it -> add(it, true));
         // The values of a file that was deleted since are unknown, like those of deleted rows.
         for (PipelineRun by : all.earlier()) {
-            by.dag()
-                    .nodes(Node.Source.class)
+            by.sources()
                     .filter(it -> exists(by.dataset(context, it)))
                     .forEach(it -> add(by, it, false));
         }
@@ -146,7 +145,7 @@ final class SourceValues {
     }
 
     private void add(PipelineRun by, boolean current) {
-        by.dag().nodes(Node.Source.class).forEach(it -> add(by, it, current));
+        by.sources().forEach(it -> add(by, it, current));
     }
 
     private void add(PipelineRun by, Node.Source source, boolean current) {

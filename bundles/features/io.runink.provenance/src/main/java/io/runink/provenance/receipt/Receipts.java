@@ -1,6 +1,7 @@
 package io.runink.provenance.receipt;
 
 import io.runink.api.dag.Dag;
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.log.DecisionLog;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -178,6 +179,7 @@ public record Receipts(ServiceContext context, Supplier<DecisionLog> decisions) 
                                 .map(RunReport.DlqFigures::uri))
                 .filter(it -> !it.isEmpty() && !it.startsWith("file:"))
                 .forEach(it -> outputs.add(new VerifiedOutput(it, OutputState.UNVERIFIED)));
+        outputs.removeIf(it -> DatasetName.standIn(it.name()));
         return new OutputVerification(run.run(), outputs);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.Dag;
 import io.runink.api.error.TaskError;
+import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RowBalance;
 import io.runink.api.run.RunOrigin;
@@ -159,6 +160,7 @@ record Statement(
                 digests.putAll(inFolders(run, report.dlq()));
             }
         }
+        digests.keySet().removeIf(DatasetName::standIn);
         return digests;
     }
 

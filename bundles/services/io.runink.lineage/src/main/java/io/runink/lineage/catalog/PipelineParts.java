@@ -1,18 +1,17 @@
 package io.runink.lineage.catalog;
 
+import io.runink.api.deploy.Deployment;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunStatus;
+import io.runink.api.scheme.Schemes;
 import io.runink.api.task.TaskPart;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetId;
 import io.runink.service.run.RunSummary;
+import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.PartDatasets;
 import io.runink.servicekit.history.ReportedParts;
 import io.runink.support.home.FileKind;
-import io.runink.api.deploy.Deployment;
-import io.runink.api.scheme.Schemes;
-import io.runink.dataset.Dataset;
-import io.runink.dataset.DatasetId;
-import java.util.stream.Collectors;
-import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds the datasets that the task of a pipeline has last reported. They stand in for a

@@ -1,6 +1,5 @@
 package io.runink.lineage.catalog;
 
-import io.runink.spi.connector.ColumnNames;
 import io.runink.api.dag.Node;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetChange;
@@ -19,6 +18,7 @@ import io.runink.service.catalog.DatasetDetail.ProtectedColumn;
 import io.runink.service.catalog.DatasetDetail.RowAge;
 import io.runink.service.catalog.DatasetDetail.StoredForm;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.spi.connector.ColumnNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,6 @@ package io.runink.lineage.index;
 
 import io.runink.api.lineage.DataFlow.Origin;
 import io.runink.api.lineage.DatasetName;
-import io.runink.api.plan.InternalPurpose;
 import io.runink.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -80,7 +79,7 @@ record FinalEvent(
     /** Returns the outputs with their lineage, whether or not they were published. */
     List<Made> all() {
         return outputs.stream()
-                .filter(it -> !InternalPurpose.scratch(it.name()))
+                .filter(it -> !DatasetName.standIn(it.name()))
                 .map(this::made)
                 .toList();
     }

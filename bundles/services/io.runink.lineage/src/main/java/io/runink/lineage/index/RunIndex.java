@@ -85,6 +85,10 @@ public final class RunIndex implements AutoCloseable {
             Map<DatasetName, Map<List<Object>, DataFlow>> made) {
         List<DatasetName> from = output.from().stream().map(run.work().datasets()::get).toList();
         DatasetName to = run.work().datasets().get(output.to());
+        // An index that an earlier release has stored includes the rejected rows of audits.
+        if (DatasetName.standIn(to.name())) {
+            return;
+        }
         Map<List<Object>, DataFlow> before =
                 made.computeIfAbsent(to, dataset -> new LinkedHashMap<>());
         if (Boolean.TRUE.equals(output.replaces())) {
