@@ -23,7 +23,8 @@ final class StandInsTest {
         "/data/runink-scratchpad/out.json, true",
         "/data/audit/rejections.jsonl, true"
     })
-    void onlyARealDatasetHasARecordOrIsInStoredLineage(String path, boolean real, @TempDir Path folder) throws IOException {
+    void onlyARealDatasetHasARecordOrIsInStoredLineage(
+            String path, boolean real, @TempDir Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("20260101-000001.jsonl"),
                 """
@@ -31,11 +32,13 @@ final class StandInsTest {
                 "job":{"namespace":"demo","name":"orders"},\
                 "inputs":[{"namespace":"file","name":"/in.csv"}],\
                 "outputs":[{"namespace":"file","name":"%s"}]}
-                """.formatted(path));
+                """
+                        .formatted(path));
 
         try (RunIndex index = new RunIndex(folder)) {
             assertThat(index.flows(_ -> true, null)).hasSize(real ? 1 : 0);
         }
-        assertThat(Dataset.of("demo", "json://" + path, Schemes.RELEASED).isPresent()).isEqualTo(real);
+        assertThat(Dataset.of("demo", "json://" + path, Schemes.RELEASED).isPresent())
+                .isEqualTo(real);
     }
 }

@@ -38,7 +38,8 @@ public final class RunEventPublisher {
     public RunEventPublisher(
             Function<Assignment, DagArchive> archives,
             Collection<RunEvents> listeners,
-            RunReplica replica, Barn barn) {
+            RunReplica replica,
+            Barn barn) {
         this.barn = barn;
         this.replica = replica;
         this.archives = archives;
