@@ -34,7 +34,7 @@ final class GeneratedDatasetsIT {
     private static final int HISTORIES_PER_HOME = 25;
 
     /** The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. */
-    private static final String CI_SEEDS = "1,2,4,6,7,8,9,10,11,12,14,15,16";
+    private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,27";
 
     @TempDir Path root;
 
