@@ -113,7 +113,7 @@ final class RunPlanner {
         Dag dag = request.archive().dag();
         if (dag.format() < Dag.REFERENCES
                 || request.dryRun()
-                || InternalPurpose.of(request.again()).isPresent()) {
+                || RunAttributes.of(request).internal()) {
             return;
         }
         // A replay reads the personal values of its rows from the original sources.

@@ -98,7 +98,8 @@ public record StoredMaskCheck(
                                         + " %s once with mode=\"replace\", or let it write to a new"
                                         + " dataset")
                                 .formatted(writer)
-                        : "deploy or run %s with this mask, and rewrite the rows: runi refresh '%s'"
+                        : ("deploy or run %s with this mask, and rewrite the rows with \"runi"
+                                        + " refresh '%s'\"; if it appends, let it write to a new dataset")
                                 .formatted(writer, dataset));
     }
 

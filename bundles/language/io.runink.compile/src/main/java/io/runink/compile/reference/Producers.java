@@ -52,7 +52,7 @@ public final class Producers {
     /** The sinks of a file, the contract files that it names, and its first syntax error. */
     private record Parsed(List<Sink> sinks, List<String> contracts, @Nullable Problem error) {}
 
-    /** What one compilation and those of its producers share, so that nothing is done twice. */
+    /** The state that a compilation shares with its producers, so that nothing is done twice. */
     private static final class Search {
         final List<Dag> deployed;
         final Map<String, String> texts = new HashMap<>();
@@ -230,7 +230,7 @@ public final class Producers {
                 sink.file().equals(file(request)) && !request.contracts().isEmpty()
                         ? request.contracts()
                         : sink.tagged() ? List.of() : unnamed(request);
-        // Only a request without unsaved texts can be answered from the cache.
+        // The cache is used only for a request without unsaved files.
         Map<String, String> unsaved = new HashMap<>(request.unsaved());
         unsaved.entrySet()
                 .removeIf(it ->
