@@ -34,7 +34,7 @@ final class DatasetOracle {
 
     private record Run(String id, Job job, String trigger, boolean completed) {}
 
-    /** A moment at which nothing ran. It has only the runs since the previous check. */
+    /** The herd while nothing runs. It has only the runs since the previous check. */
     private record Snapshot(
             List<Run> runs, Map<Part, JsonNode> states, Map<Part, List<String>> rows) {}
 

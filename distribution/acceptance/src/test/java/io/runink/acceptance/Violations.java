@@ -20,7 +20,7 @@ final class Violations {
         UNREAL_DATASET,
         MISSING_TRIGGER,
         NEEDLESS_TRIGGER,
-        /** A run or a command failed, or an alert says so, although nothing was broken. */
+        /** A run or a command failed, or an alert reports that, although nothing was broken. */
         NEEDLESS_FAILURE,
         /** A run wrote another period than its own, or a schedule silently skipped one. */
         SKIPPED_PERIOD,
@@ -45,7 +45,7 @@ final class Violations {
 
     private final Set<String> texts = new HashSet<>();
 
-    /** What the history is doing. */
+    /** The event that is being checked. */
     String event = "";
 
     void require(boolean condition, Kind kind, String violation) {
