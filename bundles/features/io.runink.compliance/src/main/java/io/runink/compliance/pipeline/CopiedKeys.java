@@ -1,13 +1,14 @@
 package io.runink.compliance.pipeline;
 
 import io.runink.api.flow.DatasetKey;
-import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.DatasetLabel.Copies;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetRecords;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.connector.ColumnNames;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,27 +27,23 @@ public record CopiedKeys(ServiceContext context, VisiblePipelines all) {
         Set<String> contracts =
                 sources.stream().map(DatasetKey::contract).collect(Collectors.toSet());
         Set<DatasetKey> keys = new HashSet<>(sources);
-        List<DatasetLabel> labels = new ArrayList<>();
+        
         for (PipelineRun by : all.list()) {
             by.keys(context).stream()
                     .filter(it -> contracts.contains(it.contract()))
                     .forEach(keys::add);
-            labels.addAll(
-                    DatasetLabel.declaredBy(
-                            by.columns(context.plugins()),
-                            by.datasets(context).patterns(),
-                            by.schemes(context)));
+            
         }
         Copies copies = all.parts().copies();
+DatasetRecords records = StoredDatasets.read(context);
+Schemes schemes = context.plugins().schemes();
         for (DatasetKey key : keys) {
             copies.of(key.uri(), key.column())
                     .forEach(it ->
                             found.add(
                                     at(it.uri(), it.assumed() ? key.column() : it.column(), key)));
             // No contract has this column, so a reader without another key gets a warning.
-            labels.stream()
-                    .filter(it -> it.uri().equals(key.uri()))
-                    .flatMap(it -> copies.of(it.uri(), it.column()).stream())
+            Dataset.of("", key.uri(), schemes).stream().flatMap(it -> records.overlapping(it, schemes).stream()).flatMap(it -> records.labels(it).stream()).flatMap(it -> copies.of(key.uri(), it.column()).stream())
                     .forEach(it -> found.add(at(it.uri(), Copies.ANY, key)));
         }
         return found;
