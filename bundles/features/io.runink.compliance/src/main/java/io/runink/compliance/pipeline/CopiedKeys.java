@@ -27,23 +27,25 @@ public record CopiedKeys(ServiceContext context, VisiblePipelines all) {
         Set<String> contracts =
                 sources.stream().map(DatasetKey::contract).collect(Collectors.toSet());
         Set<DatasetKey> keys = new HashSet<>(sources);
-        
+
         for (PipelineRun by : all.list()) {
             by.keys(context).stream()
                     .filter(it -> contracts.contains(it.contract()))
                     .forEach(keys::add);
-            
         }
         Copies copies = all.parts().copies();
-DatasetRecords records = StoredDatasets.read(context);
-Schemes schemes = context.plugins().schemes();
+        DatasetRecords records = StoredDatasets.read(context);
+        Schemes schemes = context.plugins().schemes();
         for (DatasetKey key : keys) {
             copies.of(key.uri(), key.column())
                     .forEach(it ->
                             found.add(
                                     at(it.uri(), it.assumed() ? key.column() : it.column(), key)));
             // No contract has this column, so a reader without another key gets a warning.
-            Dataset.of("", key.uri(), schemes).stream().flatMap(it -> records.overlapping(it, schemes).stream()).flatMap(it -> records.labels(it).stream()).flatMap(it -> copies.of(key.uri(), it.column()).stream())
+            Dataset.of("", key.uri(), schemes).stream()
+                    .flatMap(it -> records.overlapping(it, schemes).stream())
+                    .flatMap(it -> records.labels(it).stream())
+                    .flatMap(it -> copies.of(key.uri(), it.column()).stream())
                     .forEach(it -> found.add(at(it.uri(), Copies.ANY, key)));
         }
         return found;
