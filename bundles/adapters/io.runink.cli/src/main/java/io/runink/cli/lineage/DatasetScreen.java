@@ -30,6 +30,12 @@ record DatasetScreen(Session session, DatasetDetail detail) {
 
     private static final int CHANGES_MAX = 10;
 
+    private static final String LEFTOVERS =
+            """
+            Leftovers are what a complete copy does not update: earlier versions of rows,
+            rows whose keys were removed or rejected, and columns that are no longer written.
+            """;
+
     void print() {
         Dataset dataset = detail.dataset();
         line("Dataset " + dataset.uri() + " in herd " + dataset.herd());
@@ -68,12 +74,7 @@ record DatasetScreen(Session session, DatasetDetail detail) {
         if (detail.protection().stream()
                 .flatMap(it -> it.forms().stream())
                 .anyMatch(it -> it.rows() == RowAge.LEFTOVER)) {
-            line(
-                    INDENT
-                            + "Leftovers are what a complete copy does not update: earlier versions of rows,");
-            line(
-                    INDENT
-                            + "rows whose keys were removed or rejected, and columns that are no longer written.");
+            LEFTOVERS.lines().forEach(it -> line(INDENT + it));
         }
     }
 
@@ -95,14 +96,17 @@ record DatasetScreen(Session session, DatasetDetail detail) {
             case REJECTED ->
                     (contents.written() == null
                             ? "This dead-letter queue has received no rows."
-                            : "This dead-letter queue has rejected rows, in which personal columns are masked.");
+                            : "This dead-letter queue has rejected rows, in which"
+                                    + " personal columns are masked.");
             case UNKNOWN ->
-                    "The columns of %s written until %s are unknown, because their pipeline is no longer stored."
+                    ("The columns of %s written until %s are unknown, because"
+                                    + " their pipeline is no longer stored.")
                             .formatted(rows, time(contents.written()));
             case DECLARED ->
-                    none
-                            ? "Runink has not written this dataset, and no reader declares its columns."
-                            : "Runink has not written this dataset. Its readers declare these columns.";
+                    "Runink has not written this dataset. "
+                            + (none
+                                    ? "No reader declares its columns."
+                                    : "Its readers declare these columns.");
             case PLANNED ->
                     "Runink has written no rows yet."
                             + (none ? "" : " A run would write these columns.");

@@ -194,7 +194,7 @@ public record PersonalDataAudit(
                                                 new MaskingFault(
                                                         uri,
                                                         StoredMasks.name(by, sink, it),
-                                                        "earlier rows were masked with another secret")));
+                                                        "earlier rows have another secret")));
                     }
                 }
             }

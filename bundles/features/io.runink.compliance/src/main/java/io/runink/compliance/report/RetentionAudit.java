@@ -8,9 +8,9 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.compliance.Coverage;
@@ -53,7 +53,7 @@ public record RetentionAudit(
         Instant now = Instant.now();
         Map<DatasetName, DatasetRetention> kept = new LinkedHashMap<>();
         for (PipelineRun by : all.versions()) {
-            datasets(by)
+            by.ends()
                     .forEach(node -> {
                         Contract contract =
                                 by.governing(node, "retention").orElse(by.contract(node));
@@ -83,13 +83,6 @@ public record RetentionAudit(
                                 copies,
                                 all.missing(),
                                 evidence));
-    }
-
-    /** Omits the sinks that discard their rows, as a replay's do if it has no rows for them. */
-    private List<Node> datasets(PipelineRun by) {
-        return by.ends()
-                .filter(it -> DatasetName.of(by.absolute(context, it)).isPresent())
-                .toList();
     }
 
     private static DatasetRetention kept(
@@ -122,7 +115,7 @@ public record RetentionAudit(
         RunLabels labels = new RunLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
-            for (Node end : datasets(by)) {
+            for (Node end : by.ends().toList()) {
                 DatasetName dataset = by.dataset(context, end);
                 if (!PipelineRun.personal(by.contract(end)).isEmpty()
                         || !by.keyColumns(end).isEmpty()
