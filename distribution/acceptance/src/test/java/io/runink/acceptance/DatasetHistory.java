@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;

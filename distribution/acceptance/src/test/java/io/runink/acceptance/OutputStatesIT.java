@@ -1,11 +1,11 @@
 package io.runink.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import java.io.IOException;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** One pipeline copies the datasets 'a' and 'b', and each copy has a reader. */
 final class OutputStatesIT extends ItemPipelines {

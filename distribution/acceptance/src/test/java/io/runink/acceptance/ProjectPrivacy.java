@@ -5,16 +5,16 @@ import static io.runink.acceptance.OperatedHerd.items;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.runink.acceptance.ModelDataset.Part;
-import java.util.HashMap;
-import java.util.List;
-import java.util.stream.IntStream;
 import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Compares the personal values that a {@link DatasetHistory} has stored with Runink's claims. */
 record ProjectPrivacy(

@@ -3,8 +3,8 @@ package io.runink.acceptance;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 
 /** The violations in a {@link GeneratedHistory}. */
 final class Violations {

@@ -1,24 +1,24 @@
 package io.runink.api.flow;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import io.runink.api.flow.ColumnOrigin.Change;
-import io.runink.api.flow.ColumnOrigin.Basis;
-import io.runink.api.dag.Node;
-import io.runink.api.contract.Contract;
-import io.runink.api.contract.Rule;
 import io.runink.api.Masking;
+import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Generalization;
+import io.runink.api.contract.Rule;
+import io.runink.api.dag.Node;
 import io.runink.api.evolution.Exposure;
+import io.runink.api.flow.ColumnOrigin.Basis;
+import io.runink.api.flow.ColumnOrigin.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.runink.control;
 
-import io.runink.control.binding.StoredMaskCheck;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
@@ -35,6 +34,7 @@ import io.runink.api.run.RunRequest;
 import io.runink.api.run.Runs;
 import io.runink.api.run.SlicePool;
 import io.runink.control.binding.RequestBinder;
+import io.runink.control.binding.StoredMaskCheck;
 import io.runink.control.error.ControlError;
 import io.runink.control.lock.PluginLock;
 import io.runink.control.lock.SettingsLock;

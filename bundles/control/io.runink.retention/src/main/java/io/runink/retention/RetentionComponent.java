@@ -1,19 +1,19 @@
 package io.runink.retention;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import io.runink.support.run.QueueExpiry;
-import io.runink.api.evolution.Kept;
 import io.runink.api.barn.Barn;
 import io.runink.api.command.KernelInfo;
 import io.runink.api.command.Retention;
+import io.runink.api.evolution.Kept;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.node.NodeLink;
 import io.runink.retention.catalog.IndexedCatalog;
+import io.runink.support.run.QueueExpiry;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;

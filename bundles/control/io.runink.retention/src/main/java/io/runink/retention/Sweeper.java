@@ -1,6 +1,5 @@
 package io.runink.retention;
 
-import io.runink.support.run.QueueExpiry;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.SharedSettings;
@@ -12,6 +11,7 @@ import io.runink.retention.catalog.HistoryFiles;
 import io.runink.retention.catalog.IndexedCatalog;
 import io.runink.service.history.RunGroup;
 import io.runink.support.home.HomeStore;
+import io.runink.support.run.QueueExpiry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.runink.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.runink.api.barn.Facts;
 import io.runink.api.barn.SharedSettings;
 import io.runink.api.command.Retention.Kept;
@@ -20,6 +19,7 @@ import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.runink.compile;
 
-import io.runink.compile.reference.Producers;
 import io.runink.api.command.ServiceLookup;
 import io.runink.api.contract.ContractReader;
 import io.runink.api.dag.Dag;
@@ -15,6 +14,7 @@ import io.runink.api.scenario.ScenarioReader;
 import io.runink.compile.archive.DagArchiveReader;
 import io.runink.compile.archive.DagArchiveWriter;
 import io.runink.compile.archive.ReadableSource;
+import io.runink.compile.reference.Producers;
 import io.runink.compile.scenario.CompilerInputs;
 import io.runink.support.task.TaskCompiler;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.runink.compile;
 
-import io.runink.compile.masking.MaskedSources;
-import io.runink.compile.reference.SourceReferences;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.dag.Authority;
 import io.runink.api.dag.DagCompiler;
@@ -38,10 +36,12 @@ import io.runink.compile.lowering.PartitionNameCheck;
 import io.runink.compile.lowering.TableSinkCheck;
 import io.runink.compile.masking.LabelFlow;
 import io.runink.compile.masking.MaskPlan;
+import io.runink.compile.masking.MaskedSources;
 import io.runink.compile.masking.MaskingCheck;
 import io.runink.compile.masking.PersonalDataReport;
 import io.runink.compile.parameter.ParameterTags;
 import io.runink.compile.parameter.PlaceholderCheck;
+import io.runink.compile.reference.SourceReferences;
 import io.runink.compile.scenario.AssertedNodes;
 import io.runink.compile.scenario.PlacementTags;
 import io.runink.compile.scenario.RunPolicyParser;

@@ -1,8 +1,5 @@
 package io.runink.compile;
 
-import io.runink.compile.reference.SourceReferences;
-import io.runink.compile.scenario.Reference;
-import io.runink.compile.reference.Producers;
 import io.runink.api.contract.AnnotationTerms;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.ContractReader;
@@ -29,7 +26,10 @@ import io.runink.compile.diagnostic.Problems;
 import io.runink.compile.diagnostic.SourcePositions;
 import io.runink.compile.lowering.DagBuilder;
 import io.runink.compile.parameter.ParameterTags;
+import io.runink.compile.reference.Producers;
+import io.runink.compile.reference.SourceReferences;
 import io.runink.compile.scenario.HerdRequirements;
+import io.runink.compile.scenario.Reference;
 import io.runink.compile.scenario.ScenarioFile;
 import io.runink.compile.scenario.ScenarioOrder;
 import io.runink.compile.scenario.WorkflowTags;

@@ -2,7 +2,6 @@ package io.runink.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.spi.change.ChangeConnector;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
@@ -10,13 +9,14 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
 import io.runink.api.error.Outcome;
-import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.AppliedMask;
+import io.runink.api.flow.ColumnLabels;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.plugin.FormatOption;
 import io.runink.api.plugin.Plugin;
 import io.runink.compile.reference.Producers;
+import io.runink.spi.change.ChangeConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.runink.dataset;
 
+import io.runink.dataset.DatasetChange.Cause;
 import java.time.Instant;
 import java.util.List;
-import io.runink.dataset.DatasetChange.Cause;
 
 /**
  * Interprets the changes of an erasure. It records one for the periods of a dataset in which it has

@@ -1,19 +1,19 @@
 package io.runink.dataset;
 
 import io.runink.api.dag.Dag;
-import java.util.Set;
-import java.util.stream.Collectors;
 import io.runink.api.dag.DatasetUri;
-import io.runink.api.plugin.Plugins;
-import io.runink.api.scheme.FileEncoding;
+import io.runink.api.dag.Node;
 import io.runink.api.dag.Reachability;
-import java.util.stream.Stream;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.plugin.ConnectorDescriptor;
+import io.runink.api.plugin.Plugins;
 import io.runink.api.scheme.DatasetKind;
-import java.util.function.Predicate;
+import io.runink.api.scheme.FileEncoding;
 import java.util.HashSet;
-import io.runink.api.dag.Node;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the outputs that lack rejected rows which no regular run delivers again. */
 public final class LostChanges {

@@ -1,13 +1,13 @@
 package io.runink.dataset;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.ArrayList;
+import io.runink.dataset.DatasetChange.Cause;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.List;
-import io.runink.dataset.DatasetChange.Cause;
 
 /**
  * Stored rows that have a weaker mask, or another secret, than their pipeline now applies. States,

@@ -1,7 +1,5 @@
 package io.runink.cli.explain;
 
-import java.util.Map;
-import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Budget;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
@@ -15,6 +13,7 @@ import io.runink.api.dag.RunPolicy;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.herd.IsolationLevel;
 import io.runink.api.parameter.Parameter;
 import io.runink.api.parameter.Parameters;
@@ -31,6 +30,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

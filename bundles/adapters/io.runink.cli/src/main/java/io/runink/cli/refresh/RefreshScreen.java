@@ -1,7 +1,5 @@
 package io.runink.cli.refresh;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
 import io.runink.api.error.RuninkException;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
@@ -13,7 +11,9 @@ import io.runink.service.refresh.RefreshService.RefreshRequest;
 import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService.RefreshStep;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the states of datasets and the steps of a refresh as text. */

@@ -1,6 +1,5 @@
 package io.runink.compliance.erasure;
 
-import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.api.contract.Contract;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.lineage.DatasetName;
@@ -16,6 +15,7 @@ import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.file.FilteredFileCopy;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
+import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;

@@ -1,30 +1,30 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.dataset.PipelineUse;
-import java.util.HashMap;
-import io.runink.dataset.Periods;
-import io.runink.dataset.DatasetRecords;
-import io.runink.api.lineage.DatasetOverlap;
-import io.runink.servicekit.history.StoredDatasets;
-import java.util.Set;
-import io.runink.api.scheme.Schemes;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Collection;
-import java.util.Map;
-import io.runink.dataset.DatasetRecord;
 import io.runink.api.dag.Node;
-import java.util.HashSet;
-import java.util.stream.Collectors;
-import io.runink.servicekit.context.ServiceContext;
 import io.runink.api.dag.TaskNode;
-import io.runink.dataset.DatasetId;
-import io.runink.servicekit.history.DatasetChangeLog;
-import io.runink.dataset.Content;
 import io.runink.api.lineage.DatasetName;
-import java.util.ArrayList;
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange.Cause;
+import io.runink.dataset.DatasetId;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.Periods;
+import io.runink.dataset.PipelineUse;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.servicekit.history.StoredDatasets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records what one erasure does to datasets, so that their readers become outdated. {@link

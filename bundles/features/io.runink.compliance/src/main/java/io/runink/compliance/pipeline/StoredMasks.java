@@ -1,27 +1,27 @@
 package io.runink.compliance.pipeline;
 
-import java.util.HashMap;
-import io.runink.dataset.Form;
-import io.runink.dataset.DatasetRecords;
-import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.contract.Field;
-import java.util.List;
-import java.util.stream.Stream;
-import io.runink.dataset.RunUse;
-import java.util.function.Supplier;
-import java.util.Map;
-import io.runink.dataset.DatasetRecord;
 import io.runink.api.dag.Node;
-import io.runink.servicekit.context.ServiceContext;
-import io.runink.spi.connector.ColumnNames;
-import io.runink.dataset.PipelineUse;
-import org.jspecify.annotations.Nullable;
 import io.runink.api.run.Bindings;
-import io.runink.dataset.WeakLayer;
-import io.runink.servicekit.history.DatasetChangeLog;
-import io.runink.dataset.Content;
-import java.util.Optional;
 import io.runink.api.secret.SecretProvider;
+import io.runink.dataset.Content;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.Form;
+import io.runink.dataset.PipelineUse;
+import io.runink.dataset.RunUse;
+import io.runink.dataset.WeakLayer;
+import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.DatasetChangeLog;
+import io.runink.servicekit.history.StoredDatasets;
+import io.runink.spi.connector.ColumnNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the masks of the rows that an output stores with those that its pipeline applies. */
 public final class StoredMasks {

@@ -1,9 +1,9 @@
 package io.runink.compliance.pipeline;
 
-import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.SubjectScope;

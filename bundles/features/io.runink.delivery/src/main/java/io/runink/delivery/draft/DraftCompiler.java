@@ -1,15 +1,14 @@
 package io.runink.delivery.draft;
 
-import io.runink.api.deploy.Deployment;
-import io.runink.servicekit.context.DagStore;
-import io.runink.api.dag.DagArchive;
 import io.runink.api.access.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
+import io.runink.api.dag.DagArchive;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.Deployment;
 import io.runink.api.error.Location;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.Problem;
@@ -25,6 +24,7 @@ import io.runink.service.workspace.DraftService.DraftSink;
 import io.runink.service.workspace.LanguageService.Diagnostic;
 import io.runink.service.workspace.LanguageService.DiagnosticSeverity;
 import io.runink.service.workspace.LanguageService.SourceDocument;
+import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.PersonalColumns;
 import io.runink.servicekit.file.AtomicFile;

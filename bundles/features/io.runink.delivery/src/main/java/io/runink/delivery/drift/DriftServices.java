@@ -1,8 +1,8 @@
 package io.runink.delivery.drift;
 
-import io.runink.api.dag.DagCompiler;
 import io.runink.api.contract.ContractFormats;
 import io.runink.api.contract.ContractReader;
+import io.runink.api.dag.DagCompiler;
 import io.runink.api.evolution.ContractComparer;
 import io.runink.api.evolution.DriftDetector;
 import io.runink.api.plugin.Plugins;

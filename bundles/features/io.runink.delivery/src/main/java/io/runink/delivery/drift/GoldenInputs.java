@@ -1,12 +1,10 @@
 package io.runink.delivery.drift;
 
-import java.util.TreeMap;
-import java.util.Map;
-import io.runink.api.error.Outcome;
-import io.runink.api.dag.Node;
-import io.runink.api.dag.DagCompiler;
-import io.runink.api.dag.Dag;
 import io.runink.api.contract.Contract;
+import io.runink.api.dag.Dag;
+import io.runink.api.dag.DagCompiler;
+import io.runink.api.dag.Node;
+import io.runink.api.error.Outcome;
 import io.runink.api.scenario.Scenario;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scheme.DatasetKind;
@@ -19,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,12 +1,12 @@
 package io.runink.delivery.plan;
 
-import io.runink.api.scheme.Schemes;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.DatasetLabel;
-import io.runink.api.flow.AppliedMask;
+import io.runink.api.scheme.Schemes;
 import io.runink.servicekit.deploy.BoundPipeline;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.runink.delivery.verify;
 
-import java.util.function.Predicate;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares the two sides of one sink, and explains the result.

@@ -1,24 +1,24 @@
 package io.runink.quarantine.queue;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.runink.service.preview.BucketQueues;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import io.runink.service.run.RunDefinition;
-import java.util.BitSet;
-import java.time.Instant;
-import java.util.HashSet;
-import java.util.Set;
-import io.runink.service.history.RunGroup;
-import java.util.List;
-import io.runink.api.run.RunReport;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunReport;
+import io.runink.service.history.RunGroup;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
 import io.runink.service.quarantine.QuarantineService.Reload;
 import io.runink.service.quarantine.QuarantineService.RowState;
+import io.runink.service.run.RunDefinition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the open rows of one run by the node that rejected them, which decides what lacks them.

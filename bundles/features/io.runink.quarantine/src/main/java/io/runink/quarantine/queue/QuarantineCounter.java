@@ -1,6 +1,5 @@
 package io.runink.quarantine.queue;
 
-import java.util.function.Predicate;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
@@ -37,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Counts the rejected rows of all runs by state. */

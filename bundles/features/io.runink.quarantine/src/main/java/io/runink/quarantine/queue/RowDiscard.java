@@ -1,28 +1,28 @@
 package io.runink.quarantine.queue;
 
-import java.util.HashSet;
-import io.runink.servicekit.history.DatasetChangeLog;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import io.runink.dataset.DatasetChange;
-import io.runink.api.dag.Reachability;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.Reachability;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.run.RunStatus;
 import io.runink.api.table.Tables;
+import io.runink.dataset.DatasetChange;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.quarantine.QuarantineService.DiscardResult;
 import io.runink.service.quarantine.QuarantineService.WithdrawResult;
 import io.runink.servicekit.context.DagStore;
+import io.runink.servicekit.history.DatasetChangeLog;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Resolves rejected rows that will not be repaired, and withdraws corrections. */

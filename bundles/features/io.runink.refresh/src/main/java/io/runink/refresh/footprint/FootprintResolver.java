@@ -1,27 +1,27 @@
 package io.runink.refresh.footprint;
 
-import java.util.ArrayList;
-import java.util.Set;
-import io.runink.api.run.Bindings;
-import org.jspecify.annotations.Nullable;
-import io.runink.api.dag.Placeholders;
 import io.runink.api.dag.Dag;
-import io.runink.servicekit.context.ServiceContext;
-import io.runink.api.dag.Node;
-import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.DatasetUri;
-import java.util.TreeSet;
-import java.util.List;
+import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.dag.Placeholders;
 import io.runink.api.dag.TaskNode;
-import java.util.SortedSet;
 import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.plugin.Plugins;
+import io.runink.api.run.Bindings;
 import io.runink.dataset.WriteEffect;
 import io.runink.service.run.RunDefinition;
-import io.runink.api.plugin.Plugins;
 import io.runink.servicekit.context.DatasetUris;
+import io.runink.servicekit.context.ServiceContext;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves the datasets of one definition. */
 final class FootprintResolver {

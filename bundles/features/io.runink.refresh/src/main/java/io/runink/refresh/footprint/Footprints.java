@@ -1,6 +1,5 @@
 package io.runink.refresh.footprint;
 
-import java.util.List;
 import io.runink.api.dag.Dag;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.error.RuninkException;
@@ -11,6 +10,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.support.partition.DeploymentDatasets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

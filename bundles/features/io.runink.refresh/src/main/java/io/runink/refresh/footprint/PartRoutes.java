@@ -1,17 +1,17 @@
 package io.runink.refresh.footprint;
 
+import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.scheme.Schemes;
+import io.runink.servicekit.history.PartDatasets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Map;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import io.runink.api.scheme.Schemes;
-import java.util.Set;
-import java.util.List;
-import io.runink.api.lineage.DatasetOverlap;
-import io.runink.servicekit.history.PartDatasets;
 
 /** Follows the parts of a task from each of its outputs to the datasets that others write. */
 public final class PartRoutes {

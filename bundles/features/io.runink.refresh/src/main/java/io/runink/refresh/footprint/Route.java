@@ -1,20 +1,20 @@
 package io.runink.refresh.footprint;
 
+import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
-import java.util.Map;
+import io.runink.api.dag.Program;
+import io.runink.api.dag.Reachability;
+import io.runink.api.dag.TaskNode;
 import io.runink.api.plugin.Plugins;
 import io.runink.support.Sha256;
-import io.runink.api.dag.Reachability;
-import io.runink.api.dag.Dag;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.stream.Collectors;
-import io.runink.api.dag.Program;
 import java.util.HashSet;
-import io.runink.api.dag.TaskNode;
-import java.util.stream.Stream;
-import java.util.Set;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a pipeline that leads to one output.

@@ -1,16 +1,14 @@
 package io.runink.refresh.rerun;
 
-import io.runink.dataset.Periods;
-import io.runink.servicekit.history.DatasetChangeLog;
-import io.runink.dataset.DatasetChange;
-import io.runink.dataset.Dataset;
-import java.util.function.Predicate;
-import io.runink.refresh.state.Branch;
 import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.error.RuninkException;
 import io.runink.api.scenario.WorkflowStep;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.Periods;
 import io.runink.refresh.state.Acceptances;
+import io.runink.refresh.state.Branch;
 import io.runink.refresh.state.Job;
 import io.runink.refresh.state.JobState;
 import io.runink.refresh.state.StateReader;
@@ -22,6 +20,7 @@ import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService.RefreshStep;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.DatasetChangeLog;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.runink.refresh.rerun;
 
-import io.runink.refresh.state.Branch;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.lineage.DatasetName;
+import io.runink.refresh.state.Branch;
 import io.runink.refresh.state.Job;
 import io.runink.refresh.state.StateSnapshot;
 import io.runink.service.refresh.RefreshError;

@@ -1,24 +1,24 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
-import io.runink.dataset.DatasetRecord;
-import java.util.HashMap;
-import java.util.Set;
-import io.runink.dataset.Dataset;
-import io.runink.dataset.WeakLayer;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.util.Map;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
+import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.WeakLayer;
 import io.runink.json.Json;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.run.RunDefinition;
 import io.runink.support.Sha256;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

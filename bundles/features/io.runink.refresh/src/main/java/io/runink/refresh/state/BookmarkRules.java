@@ -1,8 +1,8 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.RunGroup.Period;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

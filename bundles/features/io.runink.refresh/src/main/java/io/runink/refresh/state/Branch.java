@@ -1,22 +1,22 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Route;
-import io.runink.refresh.footprint.RecordedChanges;
-import io.runink.refresh.footprint.Footprint;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 import io.runink.dataset.WriteEffect;
-import java.util.Map;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.Route;
+import io.runink.service.history.RunGroup.Period;
+import io.runink.service.quarantine.QuarantineService;
+import io.runink.service.quarantine.QuarantineService.OpenRows;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Set;
 import java.util.LinkedHashMap;
-import io.runink.service.quarantine.QuarantineService;
-import io.runink.service.history.RunGroup.Period;
-import io.runink.service.quarantine.QuarantineService.OpenRows;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Outputs of a job that have the same inputs and the same history. It is the unit that has a state,

@@ -1,8 +1,5 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.ExpectedPartitions;
-import io.runink.refresh.footprint.Footprint;
-import io.runink.refresh.footprint.Footprints;
 import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.Dag;
@@ -19,6 +16,9 @@ import io.runink.api.run.Bindings;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
 import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.ExpectedPartitions;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.Footprints;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.run.RunDefinition;

@@ -1,21 +1,21 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
+import io.runink.dataset.DatasetChange;
 import io.runink.dataset.ErasureChanges;
 import io.runink.dataset.WriteEffect;
-import java.util.Map;
-import java.util.Set;
-import java.util.Optional;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.HashMap;
 import java.util.HashSet;
-import io.runink.dataset.DatasetChange;
-import io.runink.service.history.RunGroup.Period;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows erasures downstream. Unlike a repair, a deletion concerns all partitions that have read

@@ -1,11 +1,10 @@
 package io.runink.refresh.state;
 
 import io.runink.refresh.footprint.Footprint;
-import java.util.Objects;
 import io.runink.service.history.EndedRun;
-import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
+import io.runink.service.quarantine.QuarantineService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;

@@ -1,12 +1,11 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Route;
-import io.runink.refresh.footprint.Footprint;
-import java.util.HashSet;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.run.RunRecord;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.Route;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
@@ -16,6 +15,7 @@ import io.runink.service.run.RunDefinition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

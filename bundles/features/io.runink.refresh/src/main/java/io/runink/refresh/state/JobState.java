@@ -1,11 +1,11 @@
 package io.runink.refresh.state;
 
-import java.util.Map;
+import io.runink.service.refresh.DatasetState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.function.Predicate;
-import io.runink.service.refresh.DatasetState;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The state of a branch, or the most severe state among the branches of a job.

@@ -1,15 +1,15 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunDefinition;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

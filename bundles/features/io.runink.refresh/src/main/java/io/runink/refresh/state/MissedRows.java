@@ -1,10 +1,10 @@
 package io.runink.refresh.state;
 
+import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import io.runink.service.history.RunGroup.Period;
-import java.time.Instant;
 
 /**
  * A change that affects rows behind a job's bookmark, so that its regular runs miss them or append

@@ -1,13 +1,13 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.dataset.WriteEffect;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.run.RunDefinition;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why an output is not what the definition of its job produces. Each method returns an

@@ -1,30 +1,30 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Route;
-import io.runink.refresh.footprint.RecordedChanges;
-import io.runink.refresh.footprint.Footprint;
-import io.runink.dataset.Layer;
-import io.runink.dataset.ErasureChanges;
-import io.runink.dataset.WriteEffect;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import io.runink.dataset.DatasetRecord;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import java.util.HashMap;
-import io.runink.dataset.WeakLayer;
 import io.runink.dataset.DatasetChange;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.util.Set;
-import java.util.List;
-import io.runink.service.history.RunGroup;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.ErasureChanges;
+import io.runink.dataset.Layer;
+import io.runink.dataset.WeakLayer;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.footprint.Route;
 import io.runink.service.history.EndedRun;
+import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has happened to the rows of one output, apart from the regular runs of its job.

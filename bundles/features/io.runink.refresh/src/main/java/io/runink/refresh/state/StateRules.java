@@ -1,10 +1,7 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import io.runink.api.run.RunRecord;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.state.JobState.Cause;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
@@ -17,9 +14,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The only definition of the states of datasets. Has no side effects. */
 final class StateRules {

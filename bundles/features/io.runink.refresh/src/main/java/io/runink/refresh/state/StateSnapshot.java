@@ -1,6 +1,5 @@
 package io.runink.refresh.state;
 
-import java.util.function.Predicate;
 import io.runink.api.access.Action;
 import io.runink.api.barn.BarnImage;
 import io.runink.service.history.EndedRun;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**

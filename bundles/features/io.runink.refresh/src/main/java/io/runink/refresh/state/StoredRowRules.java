@@ -1,13 +1,13 @@
 package io.runink.refresh.state;
 
-import io.runink.service.history.RunGroup;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.time.Instant;
 import io.runink.dataset.DatasetChange;
-import java.util.List;
 import io.runink.dataset.WeakLayer;
+import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides what lost changes, lifted suppressions and weak masks mean for a branch. Has no side

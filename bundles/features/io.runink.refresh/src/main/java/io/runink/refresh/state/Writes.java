@@ -1,13 +1,13 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.RecordedChanges;
 import io.runink.api.barn.BarnImage;
-import io.runink.dataset.DatasetRecords;
-import java.util.TreeMap;
 import io.runink.api.scheme.Schemes;
-import java.util.Map;
+import io.runink.dataset.DatasetRecords;
+import io.runink.refresh.footprint.RecordedChanges;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Applies the rules to jobs whose input files are unchanged. */
 final class Evaluation {

@@ -3,11 +3,11 @@ package io.runink.refresh.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.WriteEffect;
 import io.runink.refresh.state.SimulatedPipeline.Reads;
 import io.runink.refresh.state.SimulatedPipeline.Shape;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.run.RunDefinition;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;

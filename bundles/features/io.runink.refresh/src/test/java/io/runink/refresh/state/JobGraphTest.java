@@ -2,14 +2,14 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.barn.BarnImage;
-import io.runink.dataset.DatasetRecords;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.run.Bindings;
 import io.runink.barn.state.testing.Samples;
+import io.runink.dataset.DatasetRecords;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.run.RunDefinition;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.Node;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Moments;
@@ -12,11 +11,12 @@ import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
 import io.runink.barn.state.testing.Samples;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunDefinition;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

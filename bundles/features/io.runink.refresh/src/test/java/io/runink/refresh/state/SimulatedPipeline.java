@@ -1,6 +1,5 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.Node;
 import io.runink.api.error.ErrorType;
 import io.runink.api.error.ExitStatus;
@@ -8,12 +7,13 @@ import io.runink.api.error.Problem;
 import io.runink.api.run.Bindings;
 import io.runink.api.scheme.Schemes;
 import io.runink.api.table.ReadGaps;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.history.Timeline;
 import io.runink.service.run.RunDefinition;
-import io.runink.dataset.WriteEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package io.runink.refresh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.runink.refresh.footprint.Footprint;
 import io.runink.api.dag.Node;
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.state.SimulatedPipeline.Reads;
 import io.runink.refresh.state.SimulatedPipeline.Shape;
-import io.runink.dataset.WriteEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.runink.compile.contract;
 
-import io.runink.spi.change.ChangeConnector;
 import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
@@ -20,6 +19,7 @@ import io.runink.api.flow.ColumnOrigin.Change;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.table.SinkColumns;
 import io.runink.api.table.Tables;
+import io.runink.spi.change.ChangeConnector;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.runink.compile.masking;
 
-import io.runink.api.flow.AppliedMask;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.plugin.StepShape;
 import io.runink.compile.binding.Binding;
 import io.runink.compile.binding.StepArguments;

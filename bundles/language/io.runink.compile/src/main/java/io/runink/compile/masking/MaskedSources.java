@@ -1,14 +1,14 @@
 package io.runink.compile.masking;
 
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
 import io.runink.api.contract.Field;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.compile.contract.Contracts;
 import io.runink.compile.reference.SourceReferences;
 import io.runink.compile.reference.SourceReferences.MaskedDataset;
 import io.runink.compile.typing.TypedVertex;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

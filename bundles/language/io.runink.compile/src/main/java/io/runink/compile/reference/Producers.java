@@ -1,6 +1,5 @@
 package io.runink.compile.reference;
 
-import io.runink.compile.scenario.Reference;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.DatasetUri;
@@ -13,6 +12,7 @@ import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.Tag;
 import io.runink.compile.diagnostic.CompileError;
 import io.runink.compile.diagnostic.Problems;
+import io.runink.compile.scenario.Reference;
 import io.runink.compile.scenario.ScenarioFile;
 import io.runink.support.Sha256;
 import io.runink.support.task.WorkspaceTree;

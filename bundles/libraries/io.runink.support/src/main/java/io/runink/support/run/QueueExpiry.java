@@ -1,7 +1,7 @@
 package io.runink.support.run;
 
-import org.osgi.annotation.versioning.ConsumerType;
 import java.util.Collection;
+import org.osgi.annotation.versioning.ConsumerType;
 
 /** Learns which rejected rows retention is about to delete, because some may still be open. */
 @ConsumerType

@@ -1,7 +1,5 @@
 package io.runink.registry.contract;
 
-import java.util.stream.Collectors;
-import io.runink.api.flow.SubjectScope;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.ContractFile;
 import io.runink.api.contract.Field;
@@ -9,11 +7,13 @@ import io.runink.api.contract.Rule;
 import io.runink.api.discover.Discovery;
 import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.ColumnMarks;
+import io.runink.api.flow.SubjectScope;
 import io.runink.service.ServiceError;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Derives the contracts that rows satisfy after their masks have been applied. */
 public final class MaskedContracts {

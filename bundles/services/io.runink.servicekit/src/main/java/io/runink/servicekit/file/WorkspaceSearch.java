@@ -1,7 +1,7 @@
 package io.runink.servicekit.file;
 
-import io.runink.support.task.WorkspaceTree;
 import io.runink.service.workspace.WorkspaceFiles;
+import io.runink.support.task.WorkspaceTree;
 import java.nio.file.Path;
 
 /** Finds the source files of a workspace. */

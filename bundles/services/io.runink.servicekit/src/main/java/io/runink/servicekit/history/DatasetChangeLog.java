@@ -1,26 +1,26 @@
 package io.runink.servicekit.history;
 
-import io.runink.dataset.Dataset;
-import io.runink.dataset.Form;
-import io.runink.api.run.Bindings;
-import java.util.Optional;
-import io.runink.dataset.Periods;
-import io.runink.dataset.PipelineUse;
-import io.runink.api.run.RunOrigin;
 import io.runink.api.barn.Barn;
 import io.runink.api.dag.Dag;
-import java.util.Set;
-import java.util.Arrays;
-import io.runink.servicekit.context.DagStore;
-import java.util.Collection;
-import io.runink.api.secret.SecretProvider;
-import java.util.function.Function;
-import io.runink.dataset.DatasetUpdate;
-import io.runink.api.run.RunRecord;
 import io.runink.api.error.RuninkException;
+import io.runink.api.run.Bindings;
+import io.runink.api.run.RunOrigin;
+import io.runink.api.run.RunRecord;
+import io.runink.api.secret.SecretProvider;
+import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetUpdate;
+import io.runink.dataset.Form;
+import io.runink.dataset.Periods;
+import io.runink.dataset.PipelineUse;
+import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Records the changes of datasets outside runs, with the platform's rights. The caller must have

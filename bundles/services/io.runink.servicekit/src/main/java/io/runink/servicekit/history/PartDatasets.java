@@ -1,6 +1,5 @@
 package io.runink.servicekit.history;
 
-import java.util.stream.Collectors;
 import io.runink.api.error.RuninkException;
 import io.runink.api.task.TaskPart;
 import io.runink.json.Json;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

@@ -1,6 +1,5 @@
 package io.runink.authoring.scenario.parser;
 
-import java.util.Optional;
 import io.runink.api.error.EditDistance;
 import io.runink.api.error.Location;
 import io.runink.api.scenario.Tag;
@@ -10,6 +9,7 @@ import io.runink.authoring.text.Confusables;
 import io.runink.authoring.text.Excerpt;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Validates a tag's arguments against its signature and reports errors. */
