@@ -99,7 +99,8 @@ public record StoredMaskCheck(
                                         + " dataset")
                                 .formatted(writer)
                         : ("deploy or run %s with this mask, and rewrite the rows with \"runi"
-                                        + " refresh '%s'\"; if it appends, let it write to a new dataset")
+                                        + " refresh '%s'\"; if it appends, let it write to a"
+                                        + " new dataset")
                                 .formatted(writer, dataset));
     }
 

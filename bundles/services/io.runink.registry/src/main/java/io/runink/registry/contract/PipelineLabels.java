@@ -125,7 +125,8 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
         return claimed.entrySet().stream()
                 .map(it ->
                         ServiceError.MASK_UNCONFIRMED.problem(
-                                "source '%s' may have unmasked values in '%s': no record confirms the masks that"
+                                ("source '%s' may have unmasked values in '%s': no record"
+                                                        + " confirms the masks that")
                                                 .formatted(
                                                         it.getKey(),
                                                         String.join("', '", it.getValue()))

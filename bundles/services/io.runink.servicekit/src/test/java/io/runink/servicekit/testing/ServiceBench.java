@@ -23,6 +23,7 @@ import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Runs;
 import io.runink.api.scenario.ScenarioReader;
 import io.runink.api.scenario.ScenarioStyle;
+import io.runink.api.secret.SecretProvider;
 import io.runink.api.secret.SecretStore;
 import io.runink.api.synth.Synthesizer;
 import io.runink.service.Caller;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A home in a real directory, with real application services on a fake platform. */
 public class ServiceBench {
@@ -98,6 +100,7 @@ public class ServiceBench {
         services.add(ContractFormats.class, this, FakeFormats::new);
         services.add(HerdReader.class, this, () -> Samples::herd);
         services.add(SecretStore.class, barn, () -> barn.secrets());
+        services.add(SecretProvider.class, barn, () -> (_, _) -> Optional.empty());
         services.add(ScenarioStyle.class, style, () -> style);
         services.add(ScenarioReader.class, style, () -> style.reader());
         services.add(Planner.class, this, () -> Samples::plan);
