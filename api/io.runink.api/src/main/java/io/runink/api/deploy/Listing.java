@@ -1,6 +1,7 @@
 package io.runink.api.deploy;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,19 +14,25 @@ import java.util.Objects;
  * @param unchanged how long the files have been unchanged
  * @param files the digest of each file whose path has a partition key, by that path. The empty path
  *     has the sum of the others' digests, if there are any
+ * @param modified the latest modification time of each of those entries
  */
 public record Listing(
-        String text, List<String> before, Duration unchanged, Map<String, Long> files) {
+        String text,
+        List<String> before,
+        Duration unchanged,
+        Map<String, Long> files,
+        Map<String, Instant> modified) {
 
     /** Creates a listing that does not identify its files. */
     public Listing(String text, List<String> before, Duration unchanged) {
-        this(text, before, unchanged, Map.of());
+        this(text, before, unchanged, Map.of(), Map.of());
     }
 
     public Listing {
         Objects.requireNonNull(text, "text is null");
         before = List.copyOf(before);
         files = Map.copyOf(files);
+        modified = Map.copyOf(modified);
         Objects.requireNonNull(unchanged, "unchanged is null");
     }
 }

@@ -262,8 +262,17 @@ public record News(
                         new TreeMap<>(),
                         List.of());
 
+        /**
+         * In {@link #published}, this precedes a dataset without partitions. Its publication counts
+         * for a partition only while that is the current one.
+         */
+        public static final String CURRENT = "current ";
+
         /** Changes accumulate only while no server is running. Each uses about 300 bytes. */
         private static final int CHANGES_MAX = 200;
+
+        /** The limit for the {@link Change#others} of all changes, at about 80 bytes each. */
+        private static final int OTHERS_TOTAL_MAX = 1_000;
 
         private static final int SCHEDULES_MAX = 10;
 
@@ -303,6 +312,13 @@ public record News(
                         hull(hours, later.hours),
                         changed || later.changed,
                         Stream.concat(others.stream(), later.others.stream()).distinct().toList());
+            }
+
+            /** Returns a copy that counts as changed if it has more other outputs than a limit. */
+            private Change limited(int room) {
+                return others.size() <= room
+                        ? this
+                        : new Change(dataset, uri, run, partition, hours, true, List.of());
             }
 
             private static @Nullable TimeWindow hull(
@@ -363,7 +379,8 @@ public record News(
             List<Change> all = new ArrayList<>(changes);
             Optional<Change> same = all.stream().filter(change::repeats).findFirst();
             same.ifPresent(all::remove);
-            all.add(same.map(it -> it.and(change)).orElse(change));
+            int room = OTHERS_TOTAL_MAX - all.stream().mapToInt(it -> it.others().size()).sum();
+            all.add(same.map(it -> it.and(change)).orElse(change).limited(room));
             if (all.size() > CHANGES_MAX) {
                 all.sort(Comparator.comparing(Change::order));
                 int at =
@@ -406,11 +423,14 @@ public record News(
                     .sorted(Comparator.comparing(PartitionKey::text));
         }
 
-        /** Returns a copy without the events of a partition, whose run reads the current data. */
+        /**
+         * Returns a copy for a run of a partition, which reads the current data. Its publications
+         * remain, so that a change of the last awaited dataset still triggers it.
+         */
         public Backlog without(PartitionKey key) {
             SortedMap<String, String> others = new TreeMap<>(reasons);
             others.remove(key.text());
-            return partitions(without(published, key), changed.without(key), without(due, key))
+            return partitions(published, changed.without(key), without(due, key))
                     .waiting(blocked.without(key), others);
         }
 
@@ -429,7 +449,9 @@ public record News(
                 return EMPTY;
             }
             SortedMap<String, PartitionSet> awaited = new TreeMap<>(published);
-            awaited.keySet().retainAll(trigger.datasets());
+            awaited.keySet()
+                    .removeIf(
+                            it -> !trigger.datasets().contains(it.replaceFirst("^" + CURRENT, "")));
             SortedMap<String, SortedMap<String, String>> watched = new TreeMap<>(files);
             watched.keySet()
                     .retainAll(trigger.arrivals().stream().map(Trigger.Arrival::uri).toList());

@@ -66,8 +66,20 @@ public interface Triggers {
         /** Returns whether a source may read a dataset. */
         boolean reads(String uri);
 
-        /** Returns the partitions that read a change; empty if it does not determine any. */
-        Optional<List<PartitionKey>> partitions(Backlog.Change change);
+        /** Returns whether a source selects a period of an awaited dataset. */
+        boolean selects(String awaited);
+
+        /**
+         * Returns the partitions that a change makes due; empty if it does not determine any. One
+         * that has not begun is left to a later write, if it reads that too.
+         */
+        Optional<List<PartitionKey>> partitions(Backlog.Change change, Instant now);
+
+        /**
+         * Returns a digest of the rules by which files belong to partitions; empty if they are
+         * unknown.
+         */
+        String mapping();
 
         /** Returns the partitions that the path of an arrived file names, which may be none. */
         List<PartitionKey> partitions(Trigger.Arrival arrival, String file);

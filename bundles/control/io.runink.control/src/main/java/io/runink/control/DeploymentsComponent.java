@@ -96,7 +96,9 @@ public final class DeploymentsComponent implements Deployments {
                         triggers,
                         files::seen,
                         (it, image) ->
-                                barn.recordsDatasets() ? inputs.of(it, image) : Optional.empty(),
+                                barn.recordsDatasets()
+                                        ? Optional.of(inputs.of(it, image))
+                                        : Optional.empty(),
                         made,
                         clock,
                         new SecureRandom());

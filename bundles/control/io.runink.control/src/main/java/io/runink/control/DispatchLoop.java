@@ -102,6 +102,10 @@ final class DispatchLoop implements AutoCloseable {
         } catch (RuninkException e) {
             LOG.warn("{} will retry: {}", name, e.getMessage());
             return AGAIN;
+        } catch (RuntimeException e) {
+            // Without this thread, the node would never start a run again.
+            LOG.error("{} will retry", name, e);
+            return LOOK_MAX;
         }
     }
 

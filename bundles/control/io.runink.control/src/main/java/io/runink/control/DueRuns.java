@@ -58,6 +58,9 @@ final class DueRuns {
     /** Each triggered run writes the outcomes to the log, at about 300 bytes per refusal. */
     private static final int REFUSALS_MAX = 100;
 
+    /** The retry delay for a deployment whose evaluation has failed. */
+    private static final Duration AGAIN = Duration.ofSeconds(10);
+
     private final Barn store;
     private final Triggers triggers;
     private final Function<Set<String>, Map<String, Listing>> files;
@@ -135,43 +138,63 @@ final class DueRuns {
         Turns turns = new Turns(image, now);
         boolean waiting = false;
         Instant next = null;
-        for (Map.Entry<String, Deployed> entry : all.entrySet()) {
-            Deployed deployed = entry.getValue();
-            if (!manages(deployed.deployment(), image)) {
-                continue;
-            }
-            List<QueuedRun> runs = open.getOrDefault(entry.getKey(), List.of());
-            turns.cancellations(deployed).forEach(this::submit);
-            Duration every = deployed.deployment().trigger().continuous().orElse(null);
-            if (every != null) {
-                Due due = new Pacing(deployed, every, image).due(runs, turns, now);
-                act(deployed, due, image, now);
-                // Any new or ended run, and any erasure, may concern it.
-                waiting = true;
-                continuous = true;
-                next = earlier(next, due.next());
-                continue;
-            }
-            Idle before = idle.get(entry.getKey());
-            if (before != null && before.still(deployed, runs, now)) {
-                next = earlier(next, before.next());
-                continue;
-            }
-            Due due = due(deployed, runs, seen, image, now);
-            act(deployed, due, image, now);
-            boolean waits = waits(due.moments());
-            waiting |= waits;
-            next = earlier(next, due.next());
-            if (due.moments().equals(deployed.moments())
-                    && !waits
-                    && due.moments().news().knownBacklog().reasons().isEmpty()
-                    && deployed.deployment().trigger().arrivals().isEmpty()) {
-                idle.put(entry.getKey(), new Idle(deployed, runs, due.next()));
-            } else {
-                idle.remove(entry.getKey());
+        for (Deployed deployed : all.values()) {
+            String key = deployed.deployment().key();
+            try {
+                if (manages(deployed.deployment(), image)) {
+                    Dispatcher.Rest rest =
+                            look(
+                                    deployed,
+                                    open.getOrDefault(key, List.of()),
+                                    seen,
+                                    turns,
+                                    image,
+                                    now);
+                    waiting |= rest.waiting();
+                    next = earlier(next, rest.next());
+                }
+            } catch (RuntimeException e) {
+                // A failure of one deployment must not block the others.
+                LOG.error("deployment {} will be evaluated again", key, e);
+                next = earlier(next, now.plus(AGAIN));
             }
         }
         return new Dispatcher.Rest(waiting, next);
+    }
+
+    private Dispatcher.Rest look(
+            Deployed deployed,
+            List<QueuedRun> runs,
+            Map<String, Listing> seen,
+            Turns turns,
+            BarnImage image,
+            Instant now) {
+        String key = deployed.deployment().key();
+        turns.cancellations(deployed).forEach(this::submit);
+        Duration every = deployed.deployment().trigger().continuous().orElse(null);
+        if (every != null) {
+            Due due = new Pacing(deployed, every, image).due(runs, turns, now);
+            act(deployed, due, image, now);
+            continuous = true;
+            // Any new or ended run, and any erasure, may concern it.
+            return new Dispatcher.Rest(true, due.next());
+        }
+        Idle before = idle.get(key);
+        if (before != null && before.still(deployed, runs, now)) {
+            return new Dispatcher.Rest(false, before.next());
+        }
+        Due due = due(deployed, runs, seen, image, now);
+        act(deployed, due, image, now);
+        boolean waits = waits(due.moments());
+        if (due.moments().equals(deployed.moments())
+                && !waits
+                && due.moments().news().knownBacklog().reasons().isEmpty()
+                && deployed.deployment().trigger().arrivals().isEmpty()) {
+            idle.put(key, new Idle(deployed, runs, due.next()));
+        } else {
+            idle.remove(key);
+        }
+        return new Dispatcher.Rest(waits, due.next());
     }
 
     private Due due(
@@ -180,14 +203,19 @@ final class DueRuns {
             Map<String, Listing> seen,
             BarnImage image,
             Instant now) {
-        boolean events =
-                deployed.deployment().trigger().news()
-                        || deployed.moments().news().backlog() != null;
-        return Optional.of(deployed.deployment())
-                .filter(_ -> events)
-                .flatMap(it -> inputs.apply(it, image))
-                .map(it -> triggers.due(deployed, runs, seen, it, now))
-                .orElseGet(() -> triggers.due(deployed, runs, seen, now));
+        Deployment deployment = deployed.deployment();
+        if (deployment.trigger().news() || deployed.moments().news().backlog() != null) {
+            try {
+                Optional<TriggerInputs> known = inputs.apply(deployment, image);
+                if (known.isPresent()) {
+                    return triggers.due(deployed, runs, seen, known.get(), now);
+                }
+            } catch (RuntimeException e) {
+                // Its schedule, hooks and files can still run the current partition.
+                LOG.error("the events of deployment {} have no partitions", deployment.key(), e);
+            }
+        }
+        return triggers.due(deployed, runs, seen, now);
     }
 
     /**
@@ -278,7 +306,6 @@ final class DueRuns {
             String problem = e.problems().getFirst().text();
             LOG.warn("deployment {} cannot start a run: {}", deployment.key(), problem);
             if (!e.problems().getFirst().code().startsWith(BARN)) {
-
                 submit(
                         fire(
                                 deployed,

@@ -30,6 +30,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,50 @@ final class DueRunsTest {
                     assertThat(it.detail()).startsWith("RNK-CONTROL-003");
                 });
         assertThat(rest.next()).isEqualTo(now.plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void anUnexpectedFailureOfOneDeploymentStopsNoOther() {
+        deploy("faulty", "every hour", Rules.STANDARD);
+        deploy("sound", "every hour", Rules.STANDARD);
+        Trigger events =
+                new Trigger("every hour", Trigger.UTC, Duration.ZERO, List.of(), List.of(), "hook");
+        deploy("events", events, Rules.STANDARD);
+        now = now.plus(Duration.ofHours(1));
+
+        Dispatcher.Rest rest =
+                new DueRuns(
+                                memory,
+                                triggers,
+                                _ -> seen,
+                                (_, _) -> {
+                                    throw new IllegalStateException("no inputs");
+                                },
+                                DueRunsTest::prepare,
+                                () -> now,
+                                new Random(0))
+                        .look();
+
+        assertThat(memory.image().waiting())
+                .extracting(QueuedRun::deployment)
+                .containsExactlyInAnyOrder("events", "sound");
+        assertThat(rest.next()).isBefore(now.plus(Duration.ofMinutes(1)));
+    }
+
+    @Test
+    void theLoopSurvivesAnUnexpectedFailure() throws InterruptedException {
+        Semaphore looks = new Semaphore(0);
+        Supplier<Dispatcher.Rest> failing =
+                () -> {
+                    looks.release();
+                    throw new IllegalStateException("a defect");
+                };
+        try (DispatchLoop loop = new DispatchLoop(memory, "test", failing, _ -> true, () -> now)) {
+            loop.start();
+            assertThat(looks.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+            loop.wake();
+            assertThat(looks.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        }
     }
 
     @Test
@@ -263,10 +310,17 @@ final class DueRunsTest {
         if (deployment.name().equals("broken")) {
             throw ControlError.SOURCE.exception("no file", "add it");
         }
+        if (deployment.name().equals("faulty")) {
+            throw new IllegalArgumentException("a defect");
+        }
         return Samples.enqueue(run, deployment.name(), start.moment());
     }
 
     private void deploy(String name, String schedule, Rules rules) {
+        deploy(name, new Trigger(schedule, Trigger.UTC, Duration.ZERO), rules);
+    }
+
+    private void deploy(String name, Trigger trigger, Rules rules) {
         Deployment sample = Samples.deployment("farm", name);
         memory.submit(
                 new BarnCommand.PutDeployment(
@@ -275,7 +329,7 @@ final class DueRunsTest {
                                 name,
                                 sample.scenario(),
                                 sample.dagDigest(),
-                                new Trigger(schedule, Trigger.UTC, Duration.ZERO),
+                                trigger,
                                 rules,
                                 memory.node(),
                                 "/workspace",

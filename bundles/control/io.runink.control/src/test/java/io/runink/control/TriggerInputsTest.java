@@ -6,9 +6,13 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Deployments;
+import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Settings;
 import io.runink.api.deploy.Trigger;
@@ -22,19 +26,30 @@ import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
 import io.runink.control.partition.DeploymentInputs;
 import io.runink.control.partition.TriggerReview;
+import io.runink.support.partition.AvailablePartitions;
 import io.runink.support.partition.DeploymentDatasets;
+import io.runink.support.partition.Producers;
 import io.runink.trigger.TriggersComponent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +58,9 @@ final class TriggerInputsTest {
 
     private static final Instant NOON = Instant.parse("2026-12-05T12:00:00Z");
     private static final String TABLE = "store://db:5000/hits";
+    private static final String IN = "csv://in.csv";
+    private static final String OUT = "csv://out/{day}.csv";
+    private static final PartitionKey TODAY = new PartitionKey("2026-12-05");
 
     private final InMemoryBarn barn = new InMemoryBarn();
     private final Triggers triggers = new TriggersComponent();
@@ -65,7 +83,7 @@ final class TriggerInputsTest {
                         "load",
                         schedule("0 1-3 * * *", "Europe/Berlin"),
                         Partition.HOUR,
-                        "csv://in.csv",
+                        IN,
                         "",
                         TABLE,
                         false));
@@ -118,7 +136,7 @@ final class TriggerInputsTest {
                         "load",
                         schedule("every day at 06:00", "UTC"),
                         Partition.NONE,
-                        "csv://in.csv",
+                        IN,
                         "",
                         TABLE,
                         false));
@@ -139,24 +157,9 @@ final class TriggerInputsTest {
     })
     void aDatasetTriggerWarnsOnlyIfItsPartitionIsInDoubt(
             Partition unit, String zone, String awaited, String dataset, String code) {
-        deploy(
-                deployment(
-                        "load",
-                        schedule("every day", zone),
-                        unit,
-                        "csv://in.csv",
-                        "",
-                        dataset,
-                        false));
+        deploy(deployment("load", schedule("every day", zone), unit, IN, "", dataset, false));
         Deployment mart =
-                deployment(
-                        "mart",
-                        on(awaited, "UTC"),
-                        Partition.DAY,
-                        dataset,
-                        "",
-                        "csv://out/{day}.csv",
-                        false);
+                deployment("mart", on(awaited, "UTC"), Partition.DAY, dataset, "", OUT, false);
         assertThat(codes(mart)).isEqualTo(code);
     }
 
@@ -176,16 +179,7 @@ final class TriggerInputsTest {
                         List.of(),
                         List.of(new Trigger.Arrival(awaited, Duration.ZERO)),
                         "");
-        assertThat(
-                        codes(
-                                deployment(
-                                        "load",
-                                        trigger,
-                                        Partition.DAY,
-                                        source,
-                                        "",
-                                        "csv://out/{day}.csv",
-                                        false)))
+        assertThat(codes(deployment("load", trigger, Partition.DAY, source, "", OUT, false)))
                 .isEqualTo(code);
     }
 
@@ -207,11 +201,8 @@ final class TriggerInputsTest {
             String zone,
             Partition unit,
             String skipped) {
-        deploy(
-                deployment(
-                        "load", schedule(old, oldZone), oldUnit, "csv://in.csv", "", TABLE, false));
-        Deployment changed =
-                deployment("load", schedule(next, zone), unit, "csv://in.csv", "", TABLE, false);
+        deploy(deployment("load", schedule(old, oldZone), oldUnit, IN, "", TABLE, false));
+        Deployment changed = deployment("load", schedule(next, zone), unit, IN, "", TABLE, false);
         List<String> warnings = review(changed).warnings().stream().map(Problem::text).toList();
         assertThat(warnings)
                 .hasSize(skipped.isEmpty() ? 0 : 1)
@@ -226,13 +217,7 @@ final class TriggerInputsTest {
     void aDeploymentThatReturnsReportsThePartitionsSinceItsLastRun() {
         Deployment load =
                 deployment(
-                        "load",
-                        schedule("every day", "UTC"),
-                        Partition.DAY,
-                        "csv://in.csv",
-                        "",
-                        TABLE,
-                        false);
+                        "load", schedule("every day", "UTC"), Partition.DAY, IN, "", TABLE, false);
         deploy(load);
         complete("load", "2026-12-02");
         barn.submit(new BarnCommand.RemoveDeployment("farm", "load"));
@@ -243,8 +228,243 @@ final class TriggerInputsTest {
                 .contains("2026-12-03 to 2026-12-05");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    d >= '{day-7}' | UTC | UTC | 05
+                    d > DATE '{day-1}' | UTC | UTC | 05
+                    d >= '{month}-01' | UTC | UTC | 05
+                    d between '{month}-01' and '{day}' | UTC | UTC | 05
+                    d between '{day-6}' and '{day}' | UTC | UTC | 05
+                    d between '{day-7}' and '{day-1}' | UTC | UTC | 06
+                    d = '{day}' | UTC | Europe/Berlin | 05
+                    d = '{day}' | UTC | America/New_York | 05
+                    d is not null | UTC | Europe/Berlin | 05
+                    d is not null | Asia/Tokyo | Europe/Berlin | 05
+                    d = '{day}' | Europe/London | Europe/Berlin | 04 05
+                    """)
+    void theLoadOfADayRunsItsReaderOnce(String where, String zone, String writer, String days) {
+        Deployment mart =
+                deployment("mart", on(TABLE, zone), Partition.DAY, TABLE, where, OUT, false);
+        deploy(
+                deployment(
+                        "load",
+                        schedule("every day", writer),
+                        Partition.DAY,
+                        IN,
+                        "",
+                        TABLE,
+                        false));
+        assertThat(partitions(mart, TABLE, TimeWindow.of(TODAY, ZoneId.of(writer))))
+                .isEqualTo(days);
+        assertThat(codes(mart)).isEqualTo(days.contains(" ") ? "RNK-CONTROL-047" : "");
+    }
+
+    @Test
+    void aBackfillRunsTheLaterDaysThatReadIt() {
+        Deployment mart =
+                deployment(
+                        "mart",
+                        on(TABLE, "UTC"),
+                        Partition.DAY,
+                        TABLE,
+                        "d >= '{day-2}'",
+                        OUT,
+                        false);
+        assertThat(partitions(mart, TABLE, TimeWindow.of(TODAY.plus(-4), ZoneOffset.UTC)))
+                .isEqualTo("01 02 03");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"d = '{day}', 05", "select '{day}' as label, 01 02 03 04 05"})
+    void aComparisonNarrowsTheDirectoryOfAMonth(String where, String days) {
+        Deployment mart =
+                deployment(
+                        "mart",
+                        on("csv:///w/raw", "UTC"),
+                        Partition.DAY,
+                        "csv://raw/{month}/",
+                        where,
+                        OUT,
+                        false);
+        assertThat(
+                        partitions(
+                                mart,
+                                "csv:///w/raw/2026-12/r.csv",
+                                TimeWindow.of(TODAY, ZoneOffset.UTC)))
+                .startsWith(days)
+                .hasSize(days.length() == 2 ? 2 : 31 * 3 - 1);
+    }
+
+    @Test
+    void theFilesOfARunShowWhichDaysItAppendedTo(@TempDir Path raw) throws IOException {
+        for (String file : List.of("day=2026-12-01/old.csv", "day=2026-12-02/r.csv")) {
+            Files.createDirectories(raw.resolve(file).getParent());
+            Files.writeString(raw.resolve(file), "");
+        }
+        String uri = "csv://" + raw;
+        Deployment mart =
+                deployment(
+                        "mart", on(uri, "UTC"), Partition.DAY, uri + "/day={day}/", "", OUT, false);
+        assertThat(partitions(mart, uri + "/**/r*.csv", null)).isEqualTo("02");
+
+        deploy(
+                deployment(
+                        "load",
+                        schedule("every day", "UTC"),
+                        Partition.NONE,
+                        IN,
+                        "",
+                        uri + "/a.csv",
+                        false));
+        assertThat(codes(mart)).as("a writer without keys").isEqualTo("RNK-CONTROL-046");
+    }
+
+    @Test
+    void theEventsOfADeploymentThatCannotBeOpenedStillLeadToRuns() {
+        Deployment mart =
+                deployment("mart", on(TABLE, "UTC"), Partition.DAY, TABLE, "", OUT, false);
+        dags.clear();
+        assertThat(partitions(mart, TABLE, TimeWindow.of(TODAY, ZoneOffset.UTC))).isEqualTo("05");
+        assertThat(missing(mart, TODAY.text())).isEmpty();
+        assertThat(inputs.of(mart, barn.image()).mapping()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"NONE, d is not null", "DAY, d = '{day}'"})
+    void aReaderThatHasRunDoesNotWaitForAnOccasionalWriter(Partition unit, String where) {
+        Trigger hook = new Trigger("", "UTC", Duration.ZERO, List.of(), List.of(), "fix");
+        deploy(deployment("corrections", hook, unit, IN, "", TABLE, false));
+        Deployment mart =
+                deployment("mart", on(TABLE + "2", "UTC"), Partition.DAY, TABLE, where, OUT, false);
+        deploy(mart);
+        assertThat(missing(mart, "2026-12-06")).contains("'corrections'");
+        complete("mart", "2026-12-05");
+        assertThat(missing(mart, "2026-12-06")).isEmpty();
+    }
+
+    @Test
+    void aDeploymentDoesNotWaitForOneThatItTriggersIndirectly() {
+        Deployment first =
+                deployment(
+                        "a", on(TABLE, "UTC"), Partition.NONE, TABLE + "c", "", TABLE + "a", false);
+        deploy(deployment("c", on(TABLE + "b", "UTC"), Partition.NONE, IN, "", TABLE + "c", false));
+        assertThat(missing(first, "")).contains("'c'");
+        deploy(deployment("b", on(TABLE + "a", "UTC"), Partition.NONE, IN, "", TABLE + "b", false));
+        assertThat(missing(first, "")).isEmpty();
+    }
+
+    @Test
+    void aRunWaitsForTheFilesThatAMarkerAnnounces() {
+        Trigger.Arrival marker = new Trigger.Arrival("csv:///w/in/*/_SUCCESS", Duration.ZERO);
+        Trigger trigger = new Trigger("", "UTC", Duration.ZERO, List.of(), List.of(marker), "");
+        for (String folder : List.of("in", "other")) {
+            String source = "csv://" + folder + "/{day}/*.csv";
+            Deployment load = deployment("load", trigger, Partition.DAY, source, "", OUT, false);
+            assertThat(missing(load, TODAY.text()).isEmpty()).isEqualTo(folder.equals("other"));
+        }
+    }
+
+    @Test
+    void theRemedyForAnotherZoneKeepsATriggerOfTheScenario() {
+        String raw = "json://raw/{day}.json";
+        deploy(
+                deployment(
+                        "load",
+                        schedule("every day", "Asia/Tokyo"),
+                        Partition.DAY,
+                        IN,
+                        "",
+                        raw,
+                        false));
+        Deployment mart =
+                deployment("mart", on("json:///w/raw", "UTC"), Partition.DAY, raw, "", OUT, false);
+        assertThat(review(mart).warnings())
+                .map(Problem::text)
+                .singleElement()
+                .asString()
+                .endsWith("write in=\"Asia/Tokyo\" in its trigger's tag");
+    }
+
+    @Test
+    void aDayIsExpectedOnlyOnceItsOwnRowsCanExist(@TempDir Path raw) throws IOException {
+        deploy(
+                deployment(
+                        "load", schedule("every day", "UTC"), Partition.DAY, IN, "", TABLE, false));
+        complete("load", "2026-12-04");
+        String week = "d between '{day-6}' and '{day}'";
+        assertThat(
+                        available(
+                                deployment(
+                                        "week",
+                                        on(TABLE, "UTC"),
+                                        Partition.DAY,
+                                        TABLE,
+                                        week,
+                                        OUT,
+                                        false)))
+                .containsExactly(TODAY.plus(-1));
+
+        Files.writeString(raw.resolve("2026-12.csv"), "");
+        String month = "csv://" + raw + "/{month}.csv";
+        Trigger files = on("csv://" + raw, "UTC");
+        assertThat(
+                        available(
+                                deployment(
+                                        "day",
+                                        files,
+                                        Partition.DAY,
+                                        month,
+                                        "d = '{day}'",
+                                        OUT,
+                                        false)))
+                .hasSize(4)
+                .doesNotContain(TODAY);
+    }
+
+    private Set<PartitionKey> available(Deployment reader) {
+        Herd herd = Objects.requireNonNull(barn.image().herds().get("farm"));
+        Function<Deployment, DeploymentDatasets> datasets =
+                it ->
+                        DeploymentDatasets.of(
+                                it,
+                                digest -> Objects.requireNonNull(dags.get(digest)),
+                                herd,
+                                new StorePlugins());
+        Producers producers =
+                new Producers(
+                        datasets.apply(reader),
+                        barn.image().automation().deployments().values(),
+                        datasets.andThen(Optional::of),
+                        barn.image(),
+                        triggers.partitions());
+        Deployed deployed = new Deployed(reader, false, NOON, Moments.after(NOON));
+        return new AvailablePartitions(deployed, datasets.apply(reader), producers, true, 100)
+                .until(NOON);
+    }
+
+    /** Returns the days of the month that a write makes due at noon. */
+    private String partitions(Deployment reader, String uri, @Nullable TimeWindow hours) {
+        String awaited = reader.trigger().datasets().getFirst();
+        return inputs
+                .of(reader, barn.image())
+                .partitions(
+                        new Backlog.Change(awaited, uri, "r", hours, hours, true, List.of()), NOON)
+                .orElseThrow()
+                .stream()
+                .map(it -> it.text().substring("2026-12-".length()))
+                .collect(Collectors.joining(" "));
+    }
+
     private String missing(Deployment reader, String partition) {
-        return inputs.of(reader, barn.image()).orElseThrow().missing(partition).orElse("");
+        return inputs.of(reader, barn.image()).missing(partition).orElse("");
     }
 
     private String codes(Deployment deployment) {

@@ -1,10 +1,12 @@
 package io.runink.notify;
 
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deadline;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.notice.Notice;
 import io.runink.api.run.Priority;
 import io.runink.api.run.QueuedRun;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,6 +37,9 @@ record LateDeployments(List<Notice> notices, @Nullable Instant next) {
     /** Deadlines that were missed longer ago than this raise no alert. */
     private static final Duration NEWS = Duration.ofDays(7);
 
+    /** How long a triggered run without a deadline may wait. Most producers run daily. */
+    private static final Deadline PATIENCE = new Deadline(null, Duration.ofDays(1));
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
@@ -47,20 +53,25 @@ record LateDeployments(List<Notice> notices, @Nullable Instant next) {
         for (Deployed deployed : image.automation().deployments().values()) {
             Deployment deployment = deployed.deployment();
             Deadline by = Deadline.parse(deployment.rules().by()).orElse(null);
-            if (by == null || !image.standIn(deployment.node()).equals(node)) {
+            if (!image.standIn(deployment.node()).equals(node)) {
                 continue;
             }
-            if (open.isEmpty()) {
+            if (by != null && open.isEmpty()) {
                 image.automation()
                         .unfinished()
                         .forEach(it ->
                                 open.computeIfAbsent(key(it), _ -> new ArrayList<>()).add(it));
             }
-            List<Expected> expected =
-                    Stream.concat(
-                                    runs(deployed, by, open, image),
-                                    deployed.paused() ? Stream.of() : withoutRun(deployed, by))
-                            .toList();
+            List<Expected> expected = new ArrayList<>();
+            if (by != null) {
+                runs(deployed, by, open, image).forEach(expected::add);
+            }
+            if (!deployed.paused()) {
+                Stream.concat(
+                                by == null ? Stream.of() : withoutRun(deployed, by),
+                                waits(deployed, by))
+                        .forEach(expected::add);
+            }
             expected.stream()
                     .filter(it -> !it.deadline().isAfter(now))
                     .filter(it -> it.deadline().isAfter(now.minus(NEWS)))
@@ -123,6 +134,51 @@ record LateDeployments(List<Notice> notices, @Nullable Instant next) {
                                 it.last(),
                                 "",
                                 "no server was running at the scheduled time"));
+    }
+
+    /** Returns the triggered runs that wait for an input, which may never be produced. */
+    private static Stream<Expected> waits(Deployed deployed, @Nullable Deadline by) {
+        Backlog backlog = deployed.moments().news().knownBacklog();
+        Stream<Expected> current =
+                Stream.ofNullable(deployed.moments().waiting())
+                        .filter(_ -> backlog.reasons().containsKey(""))
+                        .map(it ->
+                                expected(
+                                        deployed.deployment(),
+                                        by == null ? PATIENCE : by,
+                                        it,
+                                        "",
+                                        "it waits for " + backlog.reasons().get("")));
+        return Stream.concat(
+                current, backlog.blocked().keys().flatMap(it -> blocked(deployed, by, it)));
+    }
+
+    /**
+     * The time of a partition's event is not stored, so its period determines the deadline. Those
+     * that have been built, or that ended before the deployment, are like backfills.
+     */
+    private static Stream<Expected> blocked(
+            Deployed deployed, @Nullable Deadline by, PartitionKey key) {
+        ZoneId zone = ZoneId.of(deployed.deployment().trigger().zone());
+        Instant start = key.start(zone);
+        Instant end = key.plus(1).start(zone);
+        Instant deadline =
+                by != null && by.time() != null && key.unit() == ChronoUnit.DAYS
+                        ? by.of(start, zone)
+                        : PATIENCE.of(end, zone);
+        String input =
+                deployed.moments()
+                        .news()
+                        .knownBacklog()
+                        .reasons()
+                        .getOrDefault(key.text(), "an input");
+        return deployed.complete().contains(key)
+                        || !end.isAfter(deployed.since())
+                        || !deadline.isAfter(deployed.since())
+                ? Stream.of()
+                : Stream.of(
+                        new Expected(
+                                start, deadline, "", "partition " + key + " waits for " + input));
     }
 
     private static Expected expected(

@@ -3,9 +3,12 @@ package io.runink.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.barn.BarnCommand;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Rules;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.notice.Notice;
@@ -16,6 +19,7 @@ import io.runink.barn.state.testing.InMemoryBarn;
 import io.runink.barn.state.testing.Samples;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,50 @@ final class LateDeploymentsTest {
         assertThat(at(DEADLINE.plus(Duration.ofDays(7))).notices()).isEmpty();
         barn.submit(new BarnCommand.PauseDeployment("farm", "settle", true, DEADLINE));
         assertThat(at(DEADLINE).notices()).isEmpty();
+    }
+
+    @Test
+    void aTriggeredRunThatWaitsForAnInputIsLateAtItsDeadlineOrAfterADay() {
+        Moments seen = Moments.after(DUE.minus(Duration.ofDays(9)));
+        barn.submit(
+                new BarnCommand.Fire(
+                        "farm",
+                        "settle",
+                        seen,
+                        waits(seen.waiting(DUE, "a hook"), PartitionSet.EMPTY, ""),
+                        null));
+        assertThat(at(DUE).notices()).isEmpty();
+        assertThat(at(DEADLINE).notices())
+                .singleElement()
+                .matches(it -> it.text().endsWith("waits for rates"));
+
+        deploy("");
+        assertThat(at(DEADLINE).notices()).isEmpty();
+        assertThat(at(DEADLINE).next()).isEqualTo(DUE.plus(Duration.ofDays(1)));
+    }
+
+    @Test
+    void aPartitionThatWaitsForAnInputIsLateADayAfterItsEnd() {
+        barn.submit(new BarnCommand.PutDeployment(Samples.daily("farm", "mart"), DUE));
+        PartitionSet blocked =
+                PartitionSet.EMPTY
+                        .with(new PartitionKey("2027-03-27"))
+                        .with(new PartitionKey("2027-03-28"));
+        Moments seen = Moments.after(DUE);
+        barn.submit(
+                new BarnCommand.Fire(
+                        "farm", "mart", seen, waits(seen, blocked, "2027-03-28"), null));
+
+        Instant late = Instant.parse("2027-03-30T00:00:00Z");
+        assertThat(at(late.minusSeconds(1)).notices()).isEmpty();
+        assertThat(at(late).notices())
+                .singleElement()
+                .matches(it -> it.text().endsWith("partition 2027-03-28 waits for rates"));
+    }
+
+    private static Moments waits(Moments moments, PartitionSet blocked, String key) {
+        Backlog backlog = Backlog.EMPTY.waiting(blocked, new TreeMap<>(Map.of(key, "rates")));
+        return moments.news(moments.news().backlog(backlog));
     }
 
     @Test

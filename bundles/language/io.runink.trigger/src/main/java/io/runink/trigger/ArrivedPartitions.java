@@ -2,6 +2,7 @@ package io.runink.trigger;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Listing;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -12,25 +13,78 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Compares the files of each partition with those that were consumed before.
+ * Compares the files of each partition with those that were consumed before. Where digests cannot
+ * distinguish an arrival from a removal, modification times decide.
  *
  * @param digests the file count and digest of each partition. Old partitions share that of their
  *     month, and the empty key stands for the files without a partition
- * @param changed the partitions that have new or changed files
+ * @param all the partitions that have files
+ * @param changed those that have new or changed files
  * @param undetermined whether files without a partition are new or have changed
  */
 record ArrivedPartitions(
-        SortedMap<String, String> digests, List<PartitionKey> changed, boolean undetermined) {
+        SortedMap<String, String> digests,
+        List<PartitionKey> all,
+        List<PartitionKey> changed,
+        boolean undetermined) {
 
     /** Each uses about 35 bytes whenever the deployment's state is written to the log. */
-    static final int DIGESTS_MAX = 1_000;
+    static final int DIGESTS_MIN = 1_000;
 
     private static final int MONTH_CHARS = "2026-01".length();
 
-    private record Sum(long files, long digest) {
+    /** The entries beside the digests, for the components of {@link Known}. */
+    private static final String MAPPING = "mapping";
+
+    private static final String UNTIL = "until";
+
+    /**
+     * What has been consumed.
+     *
+     * @param digests empty if there are none for this mapping of files to partitions
+     * @param until the latest modification time
+     */
+    record Known(Map<String, String> digests, String mapping, Instant until) {
+
+        /**
+         * Reads the stored digests.
+         *
+         * @param otherwise the time to assume if there are none
+         */
+        static Known of(Map<String, String> stored, String mapping, Instant otherwise) {
+            String until = stored.get(UNTIL);
+            return new Known(
+                    mapping.equals(stored.get(MAPPING)) ? stored : Map.of(),
+                    mapping,
+                    until == null ? otherwise : Instant.parse(until));
+        }
+
+        boolean comparable() {
+            return !digests.isEmpty();
+        }
+
+        private boolean precedes(Sum sum) {
+            return sum.modified().isAfter(until);
+        }
+
+        /** Returns whether files differ from their digest, other than by removals. */
+        private boolean differ(String key, Sum sum) {
+            String known = digests.get(key);
+            return known == null
+                    ? comparable() || precedes(sum)
+                    : !sum.text().equals(known)
+                            && (precedes(sum)
+                                    || sum.files() >= Long.parseLong(known.split(":", -1)[0]));
+        }
+    }
+
+    private record Sum(long files, long digest, Instant modified) {
 
         Sum plus(Sum other) {
-            return new Sum(files + other.files, digest + other.digest);
+            return new Sum(
+                    files + other.files,
+                    digest + other.digest,
+                    modified.isAfter(other.modified) ? modified : other.modified);
         }
 
         String text() {
@@ -42,52 +96,67 @@ record ArrivedPartitions(
      * Evaluates a listing.
      *
      * @param partitions returns those that read a file
-     * @param known the digests of the last consumed listing
      */
     static ArrivedPartitions of(
             Listing listing,
             Function<String, List<PartitionKey>> partitions,
-            Map<String, String> known) {
+            Known known,
+            Instant now) {
         NavigableMap<String, Sum> sums = new TreeMap<>();
         listing.files()
                 .forEach((file, digest) -> {
                     List<PartitionKey> keys = file.isEmpty() ? List.of() : partitions.apply(file);
+                    Sum sum = new Sum(1, digest, listing.modified().getOrDefault(file, now));
                     (keys.isEmpty() ? Stream.of("") : keys.stream().map(PartitionKey::text))
-                            .forEach(it -> sums.merge(it, new Sum(1, digest), Sum::plus));
+                            .forEach(it -> sums.merge(it, sum, Sum::plus));
                 });
+        Instant until = sums.values().stream().reduce(Sum::plus).orElseThrow().modified();
         Sum others = sums.remove("");
-        Map<String, Sum> months = new TreeMap<>();
+        NavigableMap<String, Sum> months = new TreeMap<>();
         sums.forEach((key, sum) -> months.merge(month(key), sum, Sum::plus));
         List<PartitionKey> changed =
-                sums.keySet().stream()
-                        .filter(it -> changed(it, sums, months, known))
-                        .map(PartitionKey::new)
+                sums.entrySet().stream()
+                        .filter(it -> changed(it.getKey(), it.getValue(), months, known))
+                        .map(it -> new PartitionKey(it.getKey()))
                         .toList();
-        SortedMap<String, String> digests = new TreeMap<>();
-        sums.forEach((key, sum) -> digests.put(key, sum.text()));
-        months.forEach((month, sum) -> {
-            if (digests.size() > DIGESTS_MAX) {
-                digests.subMap(month, month + Character.MAX_VALUE).clear();
-                digests.put(month, sum.text());
-            }
-        });
+        SortedMap<String, String> digests = digests(sums, months);
         if (others != null) {
             digests.put("", others.text());
         }
+        digests.put(MAPPING, known.mapping());
+        digests.put(UNTIL, (until.isAfter(now) ? now : until).toString());
+        // Without digests, only the others can explain an arrival that no partition has.
         return new ArrivedPartitions(
-                digests, changed, others != null && !others.text().equals(known.get("")));
+                digests,
+                sums.keySet().stream().map(PartitionKey::new).toList(),
+                changed,
+                others != null
+                        && (known.differ("", others)
+                                || (!known.comparable() && changed.isEmpty())));
     }
 
-    private static boolean changed(
-            String key, Map<String, Sum> sums, Map<String, Sum> months, Map<String, String> known) {
-        String shared = known.get(month(key));
-        if (shared == null || key.length() == MONTH_CHARS) {
-            return !Objects.requireNonNull(sums.get(key)).text().equals(known.get(key));
+    private static SortedMap<String, String> digests(
+            NavigableMap<String, Sum> sums, NavigableMap<String, Sum> months) {
+        SortedMap<String, String> digests = new TreeMap<>();
+        months.descendingMap()
+                .forEach((month, total) -> {
+                    if (digests.size() < DIGESTS_MIN) {
+                        sums.subMap(month, month + Character.MAX_VALUE)
+                                .forEach((key, sum) -> digests.put(key, sum.text()));
+                    } else {
+                        digests.put(month, total.text());
+                    }
+                });
+        return digests;
+    }
+
+    private static boolean changed(String key, Sum sum, Map<String, Sum> months, Known known) {
+        if (key.length() == MONTH_CHARS || !known.digests().containsKey(month(key))) {
+            return known.differ(key, sum);
         }
-        // Archiving the oldest files must not repeat the rest of their month.
+        // The whole month runs only if no time shows which of its files has changed.
         Sum month = Objects.requireNonNull(months.get(month(key)));
-        return !month.text().equals(shared)
-                && month.files() >= Long.parseLong(shared.substring(0, shared.indexOf(':')));
+        return known.differ(month(key), month) && (known.precedes(sum) || !known.precedes(month));
     }
 
     private static String month(String key) {

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates a partitioned deployment with dataset and file triggers. */
 final class PartitionEventsTest implements TriggerInputs {
@@ -57,6 +58,9 @@ final class PartitionEventsTest implements TriggerInputs {
     private final List<String> started = new ArrayList<>();
     private final Set<String> lacking = new HashSet<>();
     private final Map<String, Long> files = new HashMap<>();
+    private final Map<String, Instant> modified = new HashMap<>();
+    private final Map<Map.Entry<String, Long>, Instant> seen = new HashMap<>();
+    private final List<String> others = new ArrayList<>();
     private Instant now = Instant.parse("2027-01-05T12:00:00Z");
     private Deployed deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW);
     private String source = "json:///lake/raw/{day}.json";
@@ -148,6 +152,8 @@ final class PartitionEventsTest implements TriggerInputs {
 
     @Test
     void severalDatasetsMustEachBePublishedForAPartitionAndOneMustChange() {
+        now = Instant.parse("2026-12-01T12:00:00Z");
+        others.add(RATES + "/{day}.json");
         deployed =
                 deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES)
                         .with(PartitionSet.EMPTY.with(FIRST));
@@ -159,6 +165,149 @@ final class PartitionEventsTest implements TriggerInputs {
         assertThat(drain()).isEmpty();
         write(RATES, "2026-12-01", false);
         assertThat(drain()).containsExactly("2026-12-01");
+        write(RAW, "2026-12-01", true);
+        assertThat(drain()).isEmpty();
+        now = now.plus(Duration.ofDays(1));
+        assertThat(drain()).as("an unfinished round of yesterday").isEmpty();
+        assertThat(deployed.moments().news().knownBacklog().published()).containsOnlyKeys(RATES);
+    }
+
+    @Test
+    void aBackfillOfOneDatasetRunsAPartitionThatHasBeenBuilt() {
+        others.add(RATES + "/{day}.json");
+        deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES);
+        built("2026-12-01");
+        write(RAW, "2026-12-01", true);
+        write(RAW, "2026-12-02", true);
+        assertThat(drain()).containsExactly("2026-12-01");
+
+        news(it -> it.without(new PartitionKey("2026-12-02")));
+        write(RATES, "2026-12-02", true);
+        assertThat(drain()).as("after a manual run").containsExactly("2026-12-02");
+        assertThat(deployed.moments().news().backlog()).isNull();
+    }
+
+    @Test
+    void wholeTablesThatAreWrittenOnDifferentDaysStillTrigger() {
+        source = RAW + "/*.json";
+        others.add(RATES + "/*.json");
+        deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES);
+        for (int week = 0; week < 3; week++) {
+            write(RAW, FIRST.plus(7L * week).text(), true);
+            assertThat(drain()).isEmpty();
+            String next = FIRST.plus(7L * week + 1).text();
+            write(RATES, next, true);
+            assertThat(drain()).containsExactly(next);
+            assertThat(deployed.moments().news().backlog()).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void eachDayWaitsForItsDatasetWithoutPartitions(int lag) {
+        deployed = deployed("", Partition.DAY, Rules.Overlap.WAIT, RAW, RATES);
+        for (int day = 0; day < 4; day++) {
+            now = FIRST.plus(day).start(ZoneOffset.UTC);
+            String key = FIRST.plus(day - lag).text();
+            write(RAW, key, true);
+            assertThat(drain()).isEmpty();
+            news(it ->
+                    it.with(
+                            new Backlog.Change(
+                                    RATES, RATES + "/all.json", "r", null, null, true, List.of())));
+            assertThat(drain()).containsExactly(key);
+            built(key);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "6, 0", "7, 1"})
+    void aWindowOfSeveralDaysRunsOnceADayAfterItsLastInput(int from, int to) {
+        source = RAW + "/{day-" + from + "}.json";
+        others.add(RAW + "/{day-" + to + "}.json");
+        List<String> all = new ArrayList<>();
+        for (int day = 0; day < 10; day++) {
+            now = FIRST.plus(day).start(ZoneOffset.UTC);
+            assertThat(drain()).hasSize(day == 0 ? 0 : to);
+            all.addAll(started);
+            write(RAW, FIRST.plus(day).text(), true);
+            all.addAll(drain());
+        }
+        assertThat(all).hasSize(10 - to).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aMarkerDoesNotReleaseTheNextDayAtMidnight() {
+        source = "csv:///in/{day}/*.csv";
+        others.add("csv:///in/{day-1}/*.csv");
+        files.put("/in/2027-01-05/_committed_ab2034-05cd", 1L);
+        assertThat(drain()).containsExactly("2027-01-05");
+        now = now.plus(Duration.ofDays(1));
+        assertThat(drain()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"part-00000-01ab", "9999-12", "9999-12-31T23", "0000-01-01", "2999-12-31"})
+    void digitsInAFileNameAreNoPartition(String name) {
+        source = "csv:///in/day={day}/";
+        files.put("/in/day=2026-12-05/" + name + ".csv", 1L);
+        assertThat(drain()).containsExactly("2026-12-05");
+    }
+
+    @Test
+    void aGrowingFileDoesNotRepeatTheDaysThatHaveBeenBuilt() {
+        source = "csv:///in/{month}.csv";
+        built("2027-01-01", "2027-01-02", "2027-01-03", "2027-01-04");
+        for (long version = 1; version < 3; version++) {
+            files.put("/in/2027-01.csv", version);
+            assertThat(drain()).containsExactly("2027-01-05");
+            built("2027-01-05");
+        }
+        now = now.plus(Duration.ofDays(1));
+        assertThat(drain()).isEmpty();
+    }
+
+    @Test
+    void anotherWindowDoesNotLoadOldFilesAgain() {
+        source = "csv:///in/{day}.csv";
+        files.putAll(Map.of("/in/2026-12-05.csv", 1L, "/in/2026-12-06.csv", 2L));
+        assertThat(drain()).hasSize(2);
+        others.add("csv:///in/{day-1}.csv");
+        assertThat(drain()).isEmpty();
+        files.put("/in/2026-12-10.csv", 3L);
+        assertThat(drain()).containsExactly("2026-12-10", "2026-12-11");
+        others.clear();
+        files.put("/in/2026-12-20.csv", 4L);
+        assertThat(drain()).as("together with an arrival").containsExactly("2026-12-20");
+    }
+
+    @Test
+    void aRemovalBesideAnArrivalTriggersNothingButAReplacementDoes() {
+        source = "csv:///in/{day}-*.csv";
+        List.of("05-a", "05-b", "06-a", "06-b")
+                .forEach(it -> files.put("/in/2026-12-" + it + ".csv", 1L));
+        assertThat(drain()).hasSize(2);
+        files.keySet().removeIf(it -> !it.contains("05-a"));
+        files.putAll(Map.of("/in/2026-12-06-all.csv", 5L, "/in/2026-12-07-a.csv", 6L));
+        assertThat(drain()).containsExactly("2026-12-06", "2026-12-07");
+    }
+
+    @Test
+    void theFirstListingAfterAnUpgradeRunsOnlyWhatArrivedDuringTheStop() {
+        source = "csv:///in/{day}.csv";
+        Moments moments = deployed.moments().started(now, "run");
+        deployed = deployed.with(moments.news(moments.news().read(INBOX.uri(), "of 1.1.0")));
+        built("2027-01-04", "2027-01-05");
+        for (String day : List.of("2026-12-01", "2027-01-04", "2027-01-06")) {
+            files.put("/in/" + day + ".csv", 1L);
+            modified.put("/in/" + day + ".csv", now.minusSeconds(1));
+        }
+        files.put("/in/2027-01-05.csv", 2L);
+        now = now.plus(Duration.ofDays(1));
+        assertThat(drain())
+                .as("corrected, and moved in")
+                .containsExactly("2027-01-05", "2027-01-06");
     }
 
     @Test
@@ -210,6 +359,20 @@ final class PartitionEventsTest implements TriggerInputs {
     }
 
     @Test
+    void theOtherOutputsOfUnchangedWritesAreBounded() {
+        List<String> outputs = IntStream.range(0, 100).mapToObj(it -> RATES + it).toList();
+        for (int i = 0; i < 200; i++) {
+            String uri = RAW + "/" + i;
+            news(it -> it.with(new Backlog.Change(RAW, uri, "r", null, null, false, outputs)));
+        }
+        List<Backlog.Change> changes = deployed.moments().news().knownBacklog().changes();
+        assertThat(changes)
+                .hasSize(200)
+                .allMatch(it -> it.changed() || it.others().equals(outputs));
+        assertThat(changes).flatMap(Backlog.Change::others).hasSize(1_000);
+    }
+
+    @Test
     void aRunWithoutAPartitionWaitsForItsInput() {
         deployed = deployed("", Partition.NONE, Rules.Overlap.WAIT, RAW);
         lacking.add("");
@@ -256,14 +419,24 @@ final class PartitionEventsTest implements TriggerInputs {
         IntStream.range(0, 1_200).forEach(it -> files.put("/in/" + FIRST.plus(-it) + ".csv", 1L));
         look();
         assertThat(deployed.moments().news().knownBacklog().files().get(INBOX.uri()))
-                .hasSizeLessThanOrEqualTo(ArrivedPartitions.DIGESTS_MAX);
+                .containsKey(FIRST.plus(1 - ArrivedPartitions.DIGESTS_MIN).text())
+                .hasSizeLessThan(ArrivedPartitions.DIGESTS_MIN + 50);
         news(it -> it.partitions(new TreeMap<>(), PartitionSet.EMPTY, new TreeMap<>()));
         deployed = deployed.paused(false, now);
         files.remove("/in/" + FIRST.plus(-1_199) + ".csv");
         files.put("/in/2026-12-02.csv", 1L);
         assertThat(drain()).containsExactly("2026-12-02");
         files.put("/in/2023-10-10.csv", 2L);
+        assertThat(drain()).containsExactly("2023-10-10");
+        files.put("/in/2023-10-10.csv", 3L);
+        modified.put("/in/2023-10-10.csv", Instant.EPOCH);
         assertThat(drain()).contains("2023-10-10").allMatch(it -> it.startsWith("2023-10"));
+    }
+
+    private void built(String... keys) {
+        for (String key : keys) {
+            deployed = deployed.with(deployed.complete().with(new PartitionKey(key)));
+        }
     }
 
     private void write(String dataset, String key, boolean changed) {
@@ -298,12 +471,17 @@ final class PartitionEventsTest implements TriggerInputs {
 
     private Due look() {
         now = now.plusSeconds(1);
+        Map<String, Instant> times = new HashMap<>();
+        files.forEach((file, digest) ->
+                times.put(file, seen.computeIfAbsent(Map.entry(file, digest), _ -> now)));
+        times.putAll(modified);
         Listing listing =
                 new Listing(
                         files.isEmpty() ? "" : "" + files.hashCode(),
                         List.of(),
                         Duration.ZERO,
-                        files);
+                        files,
+                        times);
         Due due = new TriggerRules().due(deployed, open, Map.of(INBOX.uri(), listing), this, now);
         Due.Start start = due.start();
         deployed =
@@ -359,20 +537,34 @@ final class PartitionEventsTest implements TriggerInputs {
     }
 
     private DeploymentDatasets datasets() {
-        Node.Source node = new Node.Source("in", source, "c", false, new TreeMap<>());
         return new DeploymentDatasets(
                 deployed.deployment(),
-                List.of(
-                        new DeploymentDatasets.Input(
-                                node, source, new Window(PartitionKey.placeholders(source), true))),
+                Stream.concat(Stream.of(source), others.stream())
+                        .map(it ->
+                                new DeploymentDatasets.Input(
+                                        new Node.Source("in", it, "c", false, new TreeMap<>()),
+                                        it,
+                                        new Window(
+                                                PartitionKey.placeholders(it), it.contains("{"))))
+                        .toList(),
                 List.of(),
                 List.of(),
                 Schemes.RELEASED);
     }
 
     @Override
-    public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
-        return datasets().partitions(change);
+    public Optional<List<PartitionKey>> partitions(Backlog.Change change, Instant at) {
+        return datasets().partitions(change, at);
+    }
+
+    @Override
+    public boolean selects(String awaited) {
+        return datasets().inputsOf(awaited).stream().anyMatch(it -> it.window().selects());
+    }
+
+    @Override
+    public String mapping() {
+        return datasets().mapping();
     }
 
     @Override

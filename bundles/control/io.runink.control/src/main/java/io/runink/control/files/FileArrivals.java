@@ -11,11 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -32,11 +36,16 @@ final class FileArrivals {
     private static final int BEFORE_MAX = 20;
 
     private final Path path;
-    private volatile Seen seen = new Seen("", List.of(), 0, new long[0], Map.of());
+    private volatile Seen seen = new Seen("", List.of(), 0, new long[0], Map.of(), Map.of());
 
     /** The result of a scan, the time since it is unchanged, and the sorted file hashes. */
     private record Seen(
-            String text, List<String> before, long since, long[] files, Map<String, Long> named) {}
+            String text,
+            List<String> before,
+            long since,
+            long[] files,
+            Map<String, Long> named,
+            Map<String, Instant> modified) {}
 
     FileArrivals(Path path) {
         this.path = path;
@@ -45,7 +54,12 @@ final class FileArrivals {
     /** Returns the result of the last scan. */
     Listing listing(long now) {
         Seen last = seen;
-        return new Listing(last.text, last.before, Duration.ofNanos(now - last.since), last.named);
+        return new Listing(
+                last.text,
+                last.before,
+                Duration.ofNanos(now - last.since),
+                last.named,
+                last.modified);
     }
 
     /** Scans the files and returns whether anything has changed. */
@@ -65,7 +79,7 @@ final class FileArrivals {
                                 .limit(BEFORE_MAX)
                                 .toList()
                         : List.of();
-        seen = new Seen(text, before, now, files, hashes.named());
+        seen = new Seen(text, before, now, files, hashes.named(), hashes.modified());
         return true;
     }
 
@@ -79,6 +93,7 @@ final class FileArrivals {
         private final MessageDigest digest;
         private long[] files = new long[16];
         private final Map<String, Long> named = new HashMap<>();
+        private final Map<String, Instant> modified = new HashMap<>();
         private long count;
         private long sum;
 
@@ -98,6 +113,10 @@ final class FileArrivals {
             String name = file.toString();
             boolean keyed = named.size() < REMEMBERED_MAX && !PartitionKey.within(name).isEmpty();
             named.merge(keyed ? name : "", hash, Long::sum);
+            modified.merge(
+                    keyed ? name : "",
+                    attributes.lastModifiedTime().toInstant(),
+                    BinaryOperator.maxBy(Comparator.naturalOrder()));
             if (count < REMEMBERED_MAX) {
                 if (count == files.length) {
                     files = Arrays.copyOf(files, files.length * 2);
@@ -116,6 +135,12 @@ final class FileArrivals {
         /** An incomplete selection would depend on the order of the scan. */
         Map<String, Long> named() {
             return named.size() < REMEMBERED_MAX ? Map.copyOf(named) : Map.of("", sum);
+        }
+
+        Map<String, Instant> modified() {
+            return named.size() < REMEMBERED_MAX
+                    ? Map.copyOf(modified)
+                    : Map.of("", Collections.max(modified.values()));
         }
 
         long[] sorted() {

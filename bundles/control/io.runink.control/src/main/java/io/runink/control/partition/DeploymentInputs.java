@@ -11,7 +11,6 @@ import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partitions;
 import io.runink.api.deploy.Trigger;
 import io.runink.api.deploy.Triggers.TriggerInputs;
-import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.Plugins;
@@ -21,6 +20,7 @@ import io.runink.dataset.DatasetRecords;
 import io.runink.support.partition.DeploymentDatasets;
 import io.runink.support.partition.Producers;
 import io.runink.support.run.DatasetTriggers;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,23 +51,22 @@ public final class DeploymentInputs {
         this.calendar = calendar;
     }
 
-    /** Returns the inputs at one moment; empty if the deployment cannot run as configured. */
-    public Optional<TriggerInputs> of(Deployment deployment, BarnImage image) {
+    /**
+     * Returns the inputs at one moment. A deployment that cannot run as configured has none, so
+     * that its events lead to runs, whose refusals report the problem.
+     */
+    public TriggerInputs of(Deployment deployment, BarnImage image) {
         SortedMap<String, Deployed> all = image.automation().deployments();
         if (known.size() > all.size()) {
             known.keySet().retainAll(all.keySet());
         }
-        return datasets(deployment, image)
-                .map(it ->
-                        new View(
-                                it,
-                                new Producers(
-                                        it,
-                                        all.values(),
-                                        other -> datasets(other, image),
-                                        image,
-                                        calendar),
-                                image));
+        DeploymentDatasets own =
+                datasets(deployment, image)
+                        .orElseGet(() -> DeploymentDatasets.unknown(deployment, plugins.schemes()));
+        return new View(
+                own,
+                new Producers(own, all.values(), other -> datasets(other, image), image, calendar),
+                image);
     }
 
     private Optional<DeploymentDatasets> datasets(Deployment deployment, BarnImage image) {
@@ -90,8 +89,8 @@ public final class DeploymentInputs {
                                             DeploymentDatasets.of(deployment, dags, it, plugins)));
             found.ifPresent(it -> known.put(deployment.key(), it));
             return found.map(Known::datasets);
-        } catch (RuninkException e) {
-            // The next run of that deployment reports the problem.
+        } catch (RuntimeException e) {
+            // The next run of that deployment reports the problem, which must not stop its readers.
             return Optional.empty();
         }
     }
@@ -121,8 +120,18 @@ public final class DeploymentInputs {
         }
 
         @Override
-        public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
-            return datasets.partitions(change);
+        public boolean selects(String awaited) {
+            return datasets.inputsOf(awaited).stream().anyMatch(it -> it.window().selects());
+        }
+
+        @Override
+        public Optional<List<PartitionKey>> partitions(Backlog.Change change, Instant now) {
+            return datasets.partitions(change, now);
+        }
+
+        @Override
+        public String mapping() {
+            return datasets.mapping();
         }
 
         @Override

@@ -160,16 +160,21 @@ public record TriggerReview(
         Deployment deployment = reader.deployment();
         List<Problem> warnings = new ArrayList<>();
         for (String dataset : deployment.trigger().datasets()) {
-            reader.inputsOf(dataset).stream()
-                    .filter(it -> it.window().named())
-                    .flatMap(it -> producers.of(it).stream())
-                    .filter(it ->
-                            it.partitioned()
-                                    && !it.zone()
-                                            .normalized()
-                                            .getRules()
-                                            .equals(reader.zone().normalized().getRules()))
-                    .forEach(it -> warnings.add(zones(deployment, dataset, it.zone())));
+            for (DeploymentDatasets.Input input : reader.inputsOf(dataset)) {
+                producers.of(input).stream()
+                        .filter(it ->
+                                it.partitioned()
+                                        && !it.zone()
+                                                .normalized()
+                                                .getRules()
+                                                .equals(reader.zone().normalized().getRules()))
+                        .filter(it ->
+                                input.window().named()
+                                        || (it.deployment().rules().partition() != Partition.HOUR
+                                                && reader.byInstants(input.window(), false)))
+                        .map(it -> zones(deployment, dataset, it.zone(), input.window().named()))
+                        .forEach(warnings::add);
+            }
         }
         return warnings;
     }
@@ -179,7 +184,8 @@ public record TriggerReview(
         List<Producer> writers = producers.of(dataset);
         return !writers.isEmpty()
                 && writers.stream().noneMatch(Producer::partitioned)
-                && reader.inputsOf(dataset).stream().noneMatch(it -> it.window().named());
+                && (reader.inputsOf(dataset).stream().noneMatch(it -> it.window().named())
+                        || writers.stream().noneMatch(it -> it.output().keyed()));
     }
 
     private static Problem undetermined(Deployment deployment, String event, String remedy) {
@@ -189,13 +195,24 @@ public record TriggerReview(
                 remedy);
     }
 
-    private static Problem zones(Deployment deployment, String dataset, ZoneId other) {
+    private static Problem zones(
+            Deployment deployment, String dataset, ZoneId other, boolean named) {
+        // An option replaces the whole trigger, and '--in' is not one by itself.
         return ControlError.ZONES_DIFFER.problem(
-                ("the partitions of deployment '%s' are in %s, but those of '%s' are in %s,"
-                                + " and names match by their keys, not by their instants")
-                        .formatted(deployment.name(), deployment.trigger().zone(), dataset, other),
-                "write in=\"%s\" in its trigger's tag, or deploy it with '--in %s'"
-                        .formatted(other, other));
+                "the partitions of deployment '%s' are in %s, but those of '%s' are in %s, and %s"
+                        .formatted(
+                                deployment.name(),
+                                deployment.trigger().zone(),
+                                dataset,
+                                other,
+                                named
+                                        ? "names match by their keys, not by their instants"
+                                        : "each write runs all partitions that it overlaps"),
+                deployment.given().trigger() == null
+                        ? "write in=\"%s\" in its trigger's tag".formatted(other)
+                        : "deploy it with all options of its trigger, such as"
+                                + " '--on-dataset %s', and with '--in %s'"
+                                        .formatted(dataset, other));
     }
 
     /** An input that triggers the deployment is not a reason to wait. */

@@ -3,6 +3,7 @@ package io.runink.refresh.state;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.refresh.footprint.Footprint;
+import io.runink.support.partition.Window;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -23,7 +24,9 @@ final class PartitionMatcher {
         TimeWindow read = selection == null ? own(reader) : selection.hours();
         TimeWindow written =
                 selection == null || output.hours() == null ? own(writer) : output.hours();
-        if (selection == null || !selection.named()) {
+        if (selection == null
+                ? written.first().equals(written.last())
+                : !selection.named() && zoned(reader)) {
             written = convert(written, writer, reader);
         }
         boolean samePipeline =
@@ -43,8 +46,13 @@ final class PartitionMatcher {
 
     /** Returns whether the partitions or placeholders of two jobs denote some of the same hours. */
     boolean overlap(Job reader, Job writer) {
+        TimeWindow hours = hull(writer);
         return !reader.definition().partition().isEmpty()
-                && hull(reader).sharesKeys(convert(hull(writer), writer, reader));
+                && hull(reader).sharesKeys(zoned(reader) ? convert(hours, writer, reader) : hours);
+    }
+
+    private static boolean zoned(Job job) {
+        return job.deployed().filter(it -> Window.zoned(it.deployment().trigger())).isPresent();
     }
 
     private static TimeWindow hull(Job job) {

@@ -36,7 +36,9 @@ final class PartitionMatcherTest {
         "2026-12-05, UTC, {day-1}, false, 2026-12-05, UTC, false",
         "2026-12-05, Europe/Berlin, {day}, false, 2026-12-04T23, UTC, true",
         "2026-12-05, Europe/Berlin, {day}, false, 2026-12-05T23, UTC, false",
-        "2026-12-05, UTC, {day}, false, 2026-12-06, Asia/Tokyo, true"
+        "2026-12-05, Europe/London, {day}, false, 2026-12-06, Asia/Tokyo, true",
+        "2026-12-05, UTC, {day}, false, 2026-12-06, Asia/Tokyo, false",
+        "2026-12-05, Europe/London, '', false, 2026-12-06, Asia/Tokyo, false"
     })
     void theLatestPartitionReadsTheWritesInItsWindow(
             String partition,

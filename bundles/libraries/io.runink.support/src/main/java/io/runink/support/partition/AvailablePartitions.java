@@ -9,6 +9,8 @@ import io.runink.api.deploy.Trigger;
 import io.runink.support.partition.DeploymentDatasets.Input;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,11 +37,21 @@ public record AvailablePartitions(
     public Set<PartitionKey> until(Instant now) {
         Trigger trigger = deployed.deployment().trigger();
         List<Set<PartitionKey>> each = new ArrayList<>();
+        ChronoUnit unit = deployed.deployment().rules().partition().unit();
+        PartitionKey current = PartitionKey.of(unit, LocalDateTime.ofInstant(now, reader.zone()));
+        boolean growing = false;
         for (String dataset : trigger.datasets()) {
+            growing |=
+                    reader.inputsOf(dataset).stream()
+                            .anyMatch(it ->
+                                    grows(it, current)
+                                            && Window.keyLength(it.window().placeholders())
+                                                    == current.text().length());
             reader.inputsOf(dataset).stream().flatMap(it -> of(it).stream()).forEach(each::add);
         }
         for (Trigger.Arrival arrival : trigger.arrivals()) {
             List<Input> inputs = reader.inputsOf(arrival);
+            growing |= inputs.stream().anyMatch(it -> grows(it, current));
             inputs.stream().filter(it -> it.window().named()).map(this::ofFiles).forEach(each::add);
             if (server && !inputs.isEmpty()) {
                 each.add(consumed(arrival));
@@ -47,12 +59,23 @@ public record AvailablePartitions(
         }
         Set<PartitionKey> all = new HashSet<>(each.isEmpty() ? Set.of() : each.getFirst());
         each.forEach(all::retainAll);
+        if (growing) {
+            all.remove(current);
+        }
         all.removeIf(it ->
                 it.start(reader.zone()).isAfter(now)
                         || (!reader.complete().isEmpty()
                                 && !deployed.complete().contains(it)
                                 && producers.missing(it).findAny().isPresent()));
         return all;
+    }
+
+    /** The files of a longer period may not have the rows of the current partition yet. */
+    private static boolean grows(Input input, PartitionKey current) {
+        List<String> named = PartitionKey.placeholders(input.uri());
+        return !named.isEmpty()
+                && named.stream().allMatch(Window::withoutOffset)
+                && Window.keyLength(named) < current.text().length();
     }
 
     /** Returns empty if the input is the same for all partitions. */
@@ -68,10 +91,11 @@ public record AvailablePartitions(
             Window written = input.window().selects() ? writer.output().window() : Window.OWN;
             complete.keys()
                     .skip(Math.max(0, complete.size() - limit))
-                    .forEach(it ->
-                            keys.addAll(
-                                    reader.partitions(
-                                            input.window(), written.of(it, writer.zone()))));
+                    .map(it -> written.of(it, writer.zone()))
+                    .forEach(hours ->
+                            reader.partitions(input.window(), hours).stream()
+                                    .filter(it -> reader.reached(input.window(), it, hours))
+                                    .forEach(keys::add));
         }
         return writers.isEmpty() ? Optional.empty() : Optional.of(keys);
     }

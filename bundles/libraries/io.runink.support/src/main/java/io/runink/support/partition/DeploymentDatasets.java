@@ -22,6 +22,7 @@ import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.Schemes;
 import io.runink.support.run.DatasetTriggers;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +66,12 @@ public record DeploymentDatasets(
         }
     }
 
-    /** A dataset that a sink writes, or that a task declares. */
-    public record Output(String uri, Window window) {
+    /**
+     * A dataset that a sink writes, or that a task declares.
+     *
+     * @param keyed whether the names of a run's files can show their partitions
+     */
+    public record Output(String uri, Window window, boolean keyed) {
 
         /** Returns a URI for the dataset of all partitions. */
         public String pattern() {
@@ -106,7 +111,8 @@ public record DeploymentDatasets(
                 outputs.add(
                         new Output(
                                 absolute(uri, Map.of(), workspace, plugins),
-                                Window.written(dag, Objects.requireNonNull(task).source(), uri)));
+                                Window.written(dag, Objects.requireNonNull(task).source(), uri),
+                                keyed(uri)));
             }
             for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
                 if (DatasetUri.parse(sink.uri()).filter(DatasetUri::discards).isEmpty()) {
@@ -114,7 +120,11 @@ public record DeploymentDatasets(
                     outputs.add(
                             new Output(
                                     DatasetOverlap.extent(sink, uri, plugins.schemes()),
-                                    Window.written(dag, sink, sink.uri())));
+                                    Window.written(dag, sink, sink.uri()),
+                                    keyed(uri)
+                                            || (sink.appends()
+                                                    && sink.options().containsKey("partition")
+                                                    && DatasetUri.file(uri).isPresent())));
                 }
             }
         }
@@ -124,6 +134,15 @@ public record DeploymentDatasets(
                 List.copyOf(outputs),
                 complete(deployment, dags.apply(deployment.dagDigest())),
                 plugins.schemes());
+    }
+
+    /** Returns the view of a deployment whose DAG cannot be opened or bound. */
+    public static DeploymentDatasets unknown(Deployment deployment, Schemes schemes) {
+        return new DeploymentDatasets(deployment, List.of(), List.of(), List.of(), schemes);
+    }
+
+    private static boolean keyed(String uri) {
+        return uri.contains("*") || !Window.keysIn(uri).isEmpty();
     }
 
     /** The parameters of {@code @each} have any value, so they become wildcards in URIs. */
@@ -219,8 +238,18 @@ public record DeploymentDatasets(
                 .anyMatch(it -> DatasetTriggers.fires(it.pattern(), awaited, schemes));
     }
 
-    /** Returns the partitions that read a change; empty if it does not determine any. */
-    public Optional<List<PartitionKey>> partitions(Backlog.Change change) {
+    /** See {@link io.runink.api.deploy.Triggers.TriggerInputs#mapping}. */
+    public String mapping() {
+        List<String> rules = new ArrayList<>(List.of(deployment.rules().partition().text()));
+        rules.add(deployment.trigger().zone());
+        inputs.forEach(it -> rules.add(it.uri() + it.window().placeholders()));
+        return inputs.isEmpty() ? "" : Integer.toHexString(rules.hashCode());
+    }
+
+    /**
+     * See {@link io.runink.api.deploy.Triggers.TriggerInputs#partitions(Backlog.Change, Instant)}.
+     */
+    public Optional<List<PartitionKey>> partitions(Backlog.Change change, Instant now) {
         List<Input> direct =
                 inputs.stream()
                         .filter(it -> !change.uri().isEmpty() && reads(it, change.uri()))
@@ -228,13 +257,13 @@ public record DeploymentDatasets(
         List<Input> readers = direct.isEmpty() ? inputsOf(change.dataset()) : direct;
         TimeWindow partition = change.partition();
         TimeWindow hours = change.hours();
+        if (readers.isEmpty()) {
+            // A dataset that no source reads only signals that its run has completed.
+            return Optional.ofNullable(partition).map(it -> partitions(Window.OWN, it));
+        }
         List<PartitionKey> found = new ArrayList<>();
         for (Input input : readers) {
-            List<PartitionKey> named =
-                    naming(
-                            input,
-                            change.uri(),
-                            it -> DatasetOverlap.exists(it, change.uri(), schemes));
+            List<PartitionKey> named = naming(input, change);
             if (!named.isEmpty()) {
                 found.addAll(named);
             } else if (partition == null || hours == null) {
@@ -244,10 +273,41 @@ public record DeploymentDatasets(
                         partitions(input.window(), input.window().selects() ? hours : partition));
             }
         }
-        // A dataset that no source reads only signals that its run has completed.
-        return readers.isEmpty()
-                ? Optional.ofNullable(partition).map(it -> partitions(Window.OWN, it))
-                : Optional.of(found.stream().distinct().toList());
+        Optional<TimeWindow> written =
+                Optional.ofNullable(hours)
+                        .or(() -> finest(change.uri()).map(it -> TimeWindow.of(it, zone())));
+        return Optional.of(
+                found.stream()
+                        .distinct()
+                        .filter(key ->
+                                !key.start(zone()).isAfter(now)
+                                        || written.isEmpty()
+                                        || readers.stream()
+                                                .map(Input::window)
+                                                .filter(Window::selects)
+                                                .allMatch(it -> reached(it, key, written.get())))
+                        .toList());
+    }
+
+    /** Returns the partitions in which an input reads a change by its name. */
+    private List<PartitionKey> naming(Input input, Backlog.Change change) {
+        String uri = change.uri();
+        if (input.local() && input.window().named() && uri.contains("/**/" + change.run())) {
+            // The sink has divided its rows by their values, and its files have the run's name.
+            return DatasetFiles.of(path(uri)).stream()
+                    .flatMap(it -> partitions(input, it).stream())
+                    .distinct()
+                    .toList();
+        }
+        List<PartitionKey> named =
+                naming(input, uri, it -> DatasetOverlap.exists(it, uri, schemes));
+        // A run may have added only one day to the directory of a month.
+        TimeWindow hours = change.hours();
+        List<PartitionKey> written =
+                named.stream()
+                        .filter(it -> hours != null && input.window().includes(it, zone(), hours))
+                        .toList();
+        return written.isEmpty() ? named : written;
     }
 
     /**
@@ -268,11 +328,12 @@ public record DeploymentDatasets(
             return read;
         }
         Path base = DatasetFiles.start(path(PartitionKey.pattern(arrival.uri())));
-        List<PartitionKey> keys = PartitionKey.within(base.relativize(Path.of(file)).toString());
+        Optional<TimeWindow> hours =
+                finest(base.relativize(Path.of(file)).toString())
+                        .map(it -> TimeWindow.of(it, zone()));
         return inputs.stream()
-                .filter(it -> it.window().named() && !keys.isEmpty())
-                .flatMap(it ->
-                        partitions(it.window(), TimeWindow.of(keys.getLast(), zone())).stream())
+                .filter(it -> it.window().named() && hours.isPresent())
+                .flatMap(it -> partitions(it.window(), hours.orElseThrow()).stream())
                 .distinct()
                 .toList();
     }
@@ -285,13 +346,21 @@ public record DeploymentDatasets(
                 it -> it.endsWith("://" + file) || DatasetFiles.means(path(it), file));
     }
 
+    /** Returns the last key of the shortest unit in a name. */
+    private static Optional<PartitionKey> finest(String name) {
+        return Window.keysIn(name).stream()
+                .reduce((one, next) -> next.unit().compareTo(one.unit()) > 0 ? one : next);
+    }
+
     private static Path path(String uri) {
         return DatasetUri.parse(uri).orElseThrow().path();
     }
 
     /** Returns the partitions whose URI for an input passes a test, among those that a name has. */
     private List<PartitionKey> naming(Input input, String name, Predicate<String> matches) {
-        return PartitionKey.within(input.window().named() ? name : "").stream()
+        int length = Window.keyLength(PartitionKey.placeholders(input.uri()));
+        return Window.keysIn(input.window().named() ? name : "").stream()
+                .filter(it -> it.text().length() >= length)
                 .flatMap(it -> partitions(input.window(), TimeWindow.of(it, zone())).stream())
                 .distinct()
                 .filter(it -> matches.test(it.fill(input.uri(), zone())))
@@ -300,6 +369,28 @@ public record DeploymentDatasets(
 
     /** Returns the partitions whose window overlaps the given hours. */
     public List<PartitionKey> partitions(Window window, TimeWindow hours) {
-        return window.partitions(hours, deployment.rules().partition().unit(), zone());
+        return window.partitions(
+                matched(window, hours), deployment.rules().partition().unit(), zone());
+    }
+
+    /** Returns whether a write reaches the last period that a partition reads. */
+    boolean reached(Window window, PartitionKey partition, TimeWindow hours) {
+        return window.reachedBy(partition, zone(), matched(window, hours));
+    }
+
+    private TimeWindow matched(Window window, TimeWindow hours) {
+        return byInstants(window, hours.first().equals(hours.last()))
+                ? hours
+                : new TimeWindow(hours.first(), hours.last(), zone().getId());
+    }
+
+    /**
+     * Returns whether a window matches a write of another zone by its instants, and not by its key.
+     * A day of another zone would run two days, so that requires a selection and a chosen zone.
+     *
+     * @param hourly whether the write is that of one hour
+     */
+    public boolean byInstants(Window window, boolean hourly) {
+        return !window.named() && (window.selects() ? Window.zoned(deployment.trigger()) : hourly);
     }
 }

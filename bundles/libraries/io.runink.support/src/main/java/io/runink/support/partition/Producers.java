@@ -14,6 +14,7 @@ import io.runink.api.deploy.Trigger;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.api.workflow.Workflow;
 import io.runink.support.partition.DeploymentDatasets.Input;
 import io.runink.support.run.DatasetTriggers;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +49,7 @@ public final class Producers {
     private final BarnImage image;
     private final Partitions calendar;
     private final Map<Input, List<Producer>> producers = new HashMap<>();
+    private final Map<String, List<Producer>> firing = new HashMap<>();
     private final Map<Input, Set<String>> written = new HashMap<>();
 
     /** A deployment, and its output that an input reads. */
@@ -114,16 +117,26 @@ public final class Producers {
                 _ -> {
                     Predicate<String> read = reads(input);
                     return outputs(it -> read.test(it.pattern())).stream()
-                            .filter(it ->
-                                    it.deployment().trigger().datasets().stream()
-                                            .noneMatch(reader::fires))
+                            .filter(it -> !follows(it.deployment(), new HashSet<>()))
                             .toList();
                 });
     }
 
+    /** Returns whether the reader triggers a deployment, directly or through others. */
+    private boolean follows(Deployment other, Set<String> seen) {
+        List<String> awaited = other.trigger().datasets();
+        return seen.add(other.key())
+                && (awaited.stream().anyMatch(reader::fires)
+                        || awaited.stream()
+                                .flatMap(it -> of(it).stream())
+                                .anyMatch(it -> follows(it.deployment(), seen)));
+    }
+
     /** Returns the other deployments whose outputs fire a trigger. */
     public List<Producer> of(String awaited) {
-        return outputs(it -> DatasetTriggers.fires(it.pattern(), awaited, reader.schemes()));
+        return firing.computeIfAbsent(
+                awaited,
+                _ -> outputs(it -> DatasetTriggers.fires(it.pattern(), awaited, reader.schemes())));
     }
 
     private List<Producer> outputs(Predicate<DeploymentDatasets.Output> wanted) {
@@ -194,7 +207,7 @@ public final class Producers {
     }
 
     private static boolean exists(Input input, String uri) {
-        Path path = DatasetUri.parse(uri).orElseThrow().path();
+        Path path = path(uri);
         return !DatasetFiles.of(path).isEmpty()
                 || (input.source().readsNewFiles() && DatasetFiles.empty(path));
     }
@@ -203,7 +216,23 @@ public final class Producers {
     private boolean triggers(Input input) {
         Trigger trigger = reader.deployment().trigger();
         return trigger.datasets().stream().anyMatch(it -> reader.inputsOf(it).contains(input))
-                || trigger.arrivals().stream().anyMatch(it -> reader.inputsOf(it).contains(input));
+                || trigger.arrivals().stream().anyMatch(it -> announces(it, input));
+    }
+
+    /** A marker, which no source reads, announces the files in and below its directory. */
+    private boolean announces(Trigger.Arrival arrival, Input input) {
+        List<Input> readers = reader.inputsOf(arrival);
+        return readers.isEmpty()
+                ? input.window().named()
+                        && path(input.pattern())
+                                .startsWith(
+                                        DatasetFiles.start(
+                                                path(PartitionKey.pattern(arrival.uri()))))
+                : readers.contains(input);
+    }
+
+    private static Path path(String uri) {
+        return DatasetUri.parse(uri).orElseThrow().path();
     }
 
     private String first(Producer producer, Input input, @Nullable PartitionKey partition) {
@@ -222,8 +251,9 @@ public final class Producers {
         }
         TimeWindow read = input.window().of(partition, reader.zone());
         Window writes = input.window().selects() ? producer.output().window() : Window.OWN;
+        boolean hourly = producer.deployment().rules().partition() == Partition.HOUR;
         List<PartitionKey> keys =
-                new Window(writes.placeholders(), input.window().named())
+                new Window(writes.placeholders(), !reader.byInstants(input.window(), hourly))
                         .partitions(
                                 read,
                                 producer.deployment().rules().partition().unit(),
@@ -239,6 +269,15 @@ public final class Producers {
         }
         List<PartitionKey> needed = needed(producer, input, partition);
         if (needed.isEmpty() || needed.stream().anyMatch(it -> completed(producer, input, it))) {
+            return true;
+        }
+        // A producer that only a hook starts may never have the partition.
+        Trigger trigger = producer.deployment().trigger();
+        if (!trigger.hook().isEmpty()
+                && !trigger.clock()
+                && trigger.datasets().isEmpty()
+                && trigger.arrivals().isEmpty()
+                && readerRan()) {
             return true;
         }
         // A table may have had the rows of earlier periods before its producer was deployed.
@@ -258,27 +297,42 @@ public final class Producers {
         return producer.deployed().complete().contains(key) || written(input).contains(key.text());
     }
 
-    /** The Barn has only recent runs, so one that it has evicted is assumed to have completed. */
+    /** If the reader has completed a run, something else may have written its input. */
     private boolean ran(Producer producer) {
-        Deployment deployment = producer.deployment();
-        return !producer.deployed().complete().isEmpty()
-                || ran(deployment)
-                || ran(reader.deployment())
-                || producer.deployed().moments().latest().stream()
+        return ran(producer.deployed(), true) || readerRan();
+    }
+
+    private boolean readerRan() {
+        return deployments.stream()
+                .filter(it -> it.deployment().key().equals(reader.deployment().key()))
+                .anyMatch(it -> ran(it, false));
+    }
+
+    /**
+     * The Barn has only recent runs, so one that it has evicted is assumed to have completed.
+     *
+     * @param current whether a recent run must have had the deployed pipeline
+     */
+    private boolean ran(Deployed deployed, boolean current) {
+        Deployment deployment = deployed.deployment();
+        Map<String, Workflow> workflows = image.automation().workflows();
+        return !deployed.complete().isEmpty()
+                || (deployment.workflow().isEmpty()
+                        ? completedRuns()
+                                .filter(it ->
+                                        !current || it.dagDigest().equals(deployment.dagDigest()))
+                                .anyMatch(it ->
+                                        DatasetTriggers.deployment(it).equals(deployment.key()))
+                        : !current
+                                && workflows.values().stream()
+                                        .filter(it -> it.status() == RunStatus.COMPLETED)
+                                        .map(it -> Deployment.key(it.herd(), it.deployment()))
+                                        .anyMatch(deployment.key()::equals))
+                || deployed.moments().latest().stream()
                         .anyMatch(it ->
                                 it.reason() == Moments.Reason.STARTED
                                         && !image.runs().containsKey(it.detail())
-                                        && !image.automation()
-                                                .workflows()
-                                                .containsKey(it.detail()));
-    }
-
-    private boolean ran(Deployment deployment) {
-        return deployment.workflow().isEmpty()
-                && completedRuns()
-                        .anyMatch(it ->
-                                it.dagDigest().equals(deployment.dagDigest())
-                                        && DatasetTriggers.deployment(it).equals(deployment.key()));
+                                        && !workflows.containsKey(it.detail()));
     }
 
     /** Returns the partitions of the recent runs that wrote an input, including manual ones. */

@@ -6,26 +6,32 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.Placeholders;
 import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.deploy.Trigger;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The hours that a partition reads from a dataset, or writes to it. Triggers and the states of
  * datasets both use this definition.
  *
  * @param placeholders those that select the rows; the window extends from the earliest to the
- *     latest. Without any, it is the partition itself
+ *     latest. Without any, it is the partition itself. Beside a shorter unit, one without an offset
+ *     only marks the start, as in a month to date
  * @param named whether they are in the dataset's URI. Names match by their keys, whereas rows of a
  *     shared dataset match by their instants
  */
@@ -40,6 +46,17 @@ public record Window(List<String> placeholders, boolean named) {
                     "(<\\s*[\\w\\s(]*['\"])\\{(hour|day|month)([+-]\\d{1,3})?}"
                             + "(?=(?:-01)?(?:[T ]00)?(?::00)*Z?['\"])");
 
+    /** A placeholder after {@code >} or {@code >=}. */
+    private static final Pattern LOWER_BOUND =
+            Pattern.compile("(?<![<>#=-])>=?[\\w\\s(]*['\"]\\{(?:hour|day|month)[^}]*}");
+
+    /** A placeholder in a comparison, as opposed to one that only labels rows. */
+    private static final Pattern COMPARED =
+            Pattern.compile("(?i)([<>=]|\\b(?:between|in|like)\\b)[\\w\\s(]*['\"]\\{(hour|day)");
+
+    /** Stands for the partition, whatever its unit. */
+    private static final String PARTITION = "{partition}";
+
     private static final int OFFSET_MIN = -999;
 
     public Window {
@@ -48,43 +65,65 @@ public record Window(List<String> placeholders, boolean named) {
 
     /**
      * Returns what a source reads. The first of these that has placeholders decides: its URI, its
-     * options, and the steps and conditions that its rows pass through.
+     * options, and the steps and conditions that its rows pass through. A comparison with a shorter
+     * unit narrows the period of a URI.
      *
      * @param dag the DAG with unfilled placeholders
      * @param uri the source's URI or one that its task declares, also unfilled
      */
     public static Window read(Dag dag, Node source, String uri) {
-        return of(source, uri).orElseGet(() -> along(dag, source, Edge::from, Edge::to));
+        List<String> texts = selectors(dag, source, Edge::from, Edge::to);
+        return of(uri, texts, texts.stream().anyMatch(it -> COMPARED.matcher(it).find()));
     }
 
     /** Like {@link #read}, for a sink or a task's output. Here, the nodes before it count. */
     public static Window written(Dag dag, Node sink, String uri) {
-        return of(sink, uri).orElseGet(() -> along(dag, sink, Edge::to, Edge::from));
+        return of(uri, selectors(dag, sink, Edge::to, Edge::from), sink.appends());
     }
 
-    private static Optional<Window> of(Node node, String uri) {
-        List<String> named = PartitionKey.placeholders(uri);
-        if (!named.isEmpty()) {
-            // In {month}/{day}.csv, the month is only a directory.
-            int longest = named.stream().mapToInt(Window::keyLength).max().orElseThrow();
-            return Optional.of(
-                    new Window(
-                            named.stream()
-                                    .filter(it -> keyLength(it) == longest)
-                                    .distinct()
-                                    .toList(),
-                            true));
+    /**
+     * Returns the window of a node.
+     *
+     * @param part whether the texts may select a part of the period that the URI names
+     */
+    private static Window of(String uri, List<String> texts, boolean part) {
+        List<String> all = PartitionKey.placeholders(uri);
+        Window selected = selecting(texts);
+        if (all.isEmpty()) {
+            return selected;
         }
-        Window own = selecting(Placeholders.besideUri(node));
-        return own.selects() ? Optional.of(own) : Optional.empty();
+        // In {month}/{day}.csv, the month is only a directory.
+        int longest = keyLength(all);
+        List<String> named =
+                all.stream().filter(it -> keyLength(it) == longest).distinct().toList();
+        boolean narrower =
+                part
+                        && named.stream().allMatch(Window::withoutOffset)
+                        && keyLength(selected.placeholders) > longest
+                        && !selected.placeholders.contains(PARTITION);
+        return new Window(narrower ? selected.placeholders : named, true);
+    }
+
+    static boolean withoutOffset(String placeholder) {
+        return placeholder.chars().noneMatch(Character::isDigit);
+    }
+
+    /** Returns the length of the longest key that fills any of the placeholders. */
+    static int keyLength(List<String> placeholders) {
+        return placeholders.stream().mapToInt(Window::keyLength).max().orElse(0);
     }
 
     private static int keyLength(String placeholder) {
         return PartitionKey.SAMPLE.fill(placeholder).length();
     }
 
-    private static Window along(
+    /** Returns a node's options if they have placeholders, or else the texts in one direction. */
+    private static List<String> selectors(
             Dag dag, Node start, Function<Edge, String> near, Function<Edge, String> far) {
+        List<String> own = Placeholders.besideUri(start);
+        if (selecting(own).selects()) {
+            return own;
+        }
         List<String> texts = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(start.name()));
@@ -104,17 +143,21 @@ public record Window(List<String> placeholders, boolean named) {
                 }
             }
         }
-        return selecting(texts);
+        return texts;
     }
 
+    /** Without an upper bound, the rows extend to those of the partition itself. */
     private static Window selecting(List<String> texts) {
-        return new Window(
+        List<String> all =
                 texts.stream()
                         .map(it -> EXCLUDED.matcher(it).replaceAll(Window::preceding))
                         .flatMap(it -> PartitionKey.placeholders(it).stream())
-                        .distinct()
-                        .toList(),
-                false);
+                        .collect(Collectors.toCollection(ArrayList::new));
+        long lower = texts.stream().flatMap(it -> LOWER_BOUND.matcher(it).results()).count();
+        if (lower > 0 && lower == all.size()) {
+            all.add(PARTITION);
+        }
+        return new Window(all.stream().distinct().toList(), false);
     }
 
     /** The rows before <code>{day+1}</code> end with <code>{day}</code>. */
@@ -124,6 +167,16 @@ public record Window(List<String> placeholders, boolean named) {
                 Locale.ROOT, "{%s%+d}", bound.group(2), Math.max(OFFSET_MIN, offset - 1));
     }
 
+    /**
+     * Returns the keys in a name that can be those of data. Other years are parts of identifiers,
+     * or stand for "never".
+     */
+    public static List<PartitionKey> keysIn(String name) {
+        return PartitionKey.within(name).stream()
+                .filter(it -> it.text().startsWith("1") || it.text().startsWith("2"))
+                .toList();
+    }
+
     /** Returns whether the rows depend on the partition. */
     public boolean selects() {
         return !placeholders.isEmpty();
@@ -131,11 +184,52 @@ public record Window(List<String> placeholders, boolean named) {
 
     /** Returns the hours for a partition of a time zone. */
     public TimeWindow of(PartitionKey partition, ZoneId zone) {
-        return placeholders.stream()
-                .flatMap(it -> PartitionKey.parse(partition.fill(it, zone)).stream())
-                .map(it -> TimeWindow.of(it, zone))
-                .reduce(TimeWindow::hull)
-                .orElseGet(() -> TimeWindow.of(partition, zone));
+        Map<String, PartitionKey> keys = keys(partition, zone);
+        return new TimeWindow(
+                keys.values().stream()
+                        .map(it -> it.first(ChronoUnit.HOURS).text())
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow(),
+                end(keys).last(ChronoUnit.HOURS).text(),
+                zone.getId());
+    }
+
+    /** Returns the values of the placeholders; there is at least one. */
+    private Map<String, PartitionKey> keys(PartitionKey partition, ZoneId zone) {
+        Map<String, PartitionKey> keys = new TreeMap<>();
+        for (String it : placeholders) {
+            PartitionKey.parse(it.equals(PARTITION) ? partition.text() : partition.fill(it, zone))
+                    .ifPresent(key -> keys.put(it, key));
+        }
+        return keys.isEmpty() ? Map.of(PARTITION, partition) : keys;
+    }
+
+    /** Returns the period with which a window ends. */
+    private static PartitionKey end(Map<String, PartitionKey> keys) {
+        ChronoUnit shortest =
+                Collections.min(keys.values().stream().map(PartitionKey::unit).toList());
+        return keys.entrySet().stream()
+                .filter(it -> it.getValue().unit() == shortest || !withoutOffset(it.getKey()))
+                .map(Map.Entry::getValue)
+                .max(Comparator.comparing(it -> it.last(ChronoUnit.HOURS).text()))
+                .orElseThrow();
+    }
+
+    /** Returns whether a write reaches the last hour, day or month that a partition reads. */
+    boolean reachedBy(PartitionKey partition, ZoneId zone, TimeWindow written) {
+        return end(keys(partition, zone))
+                        .first(ChronoUnit.HOURS)
+                        .text()
+                        .compareTo((named ? written : written.in(zone)).last())
+                <= 0;
+    }
+
+    /**
+     * Returns whether a trigger has a time zone. The default of one without a schedule is no
+     * choice, so its partitions match those of others by their keys.
+     */
+    public static boolean zoned(Trigger trigger) {
+        return trigger.clock() || !trigger.zone().equals(Trigger.UTC);
     }
 
     /** Returns whether a partition reads any of the hours that were written. */
@@ -145,9 +239,14 @@ public record Window(List<String> placeholders, boolean named) {
 
     /** Returns, in order, the partitions of a unit and zone that {@link #includes} accepts. */
     public List<PartitionKey> partitions(TimeWindow written, ChronoUnit unit, ZoneId zone) {
+        // Near the limits of a key's year, the search would leave them.
+        if (written.first().compareTo("0200") < 0 || written.last().compareTo("9800") > 0) {
+            return List.of();
+        }
         TimeWindow hours = named ? written : written.in(zone);
         // Windows advance with their partitions, so the matching ones are consecutive.
         PartitionKey key = new PartitionKey(hours.first()).first(unit);
+        key = key.plus(unit.between(new PartitionKey(of(key, zone).last()).start(), key.start()));
         while (of(key.plus(-1, zone), zone).last().compareTo(hours.first()) >= 0) {
             key = key.plus(-1, zone);
         }

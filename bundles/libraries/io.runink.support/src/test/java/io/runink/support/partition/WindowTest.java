@@ -156,4 +156,17 @@ final class WindowTest {
         assertThat(none.partitioned("2026-03-29", BERLIN))
                 .isEqualTo(none.partitioned("2026-03-29"));
     }
+
+    @Test
+    void aLargeOffsetFindsItsPartitionAndAnExtremeYearHasNone() {
+        for (String name : List.of("{hour-999}", "{hour+999}", "{day-365}", "{month-999}")) {
+            Window window = new Window(List.of(name), true);
+            PartitionKey key = new PartitionKey("2026-04-01T05");
+            assertThat(window.partitions(window.of(key, BERLIN), ChronoUnit.HOURS, BERLIN))
+                    .contains(key)
+                    .hasSizeLessThanOrEqualTo(31 * 24);
+            TimeWindow first = TimeWindow.of(new PartitionKey("0000-01-01"), BERLIN);
+            assertThat(window.partitions(first, ChronoUnit.HOURS, BERLIN)).isEmpty();
+        }
+    }
 }

@@ -38,7 +38,8 @@ final class DeploymentSettings {
         if (!scheduled && ((given.zone() != null && !events) || given.spread() != null)) {
             throw invalid(
                     "options '--in' and '--spread' require a schedule",
-                    "add '--every' or '--cron'");
+                    "add '--every' or '--cron'; '--in' can also accompany an event option such as"
+                            + " '--on-dataset'");
         }
         if (given.onFile().isEmpty() && given.settled() != null) {
             throw invalid("option '--settled' requires '--on-file'", "add '--on-file'");

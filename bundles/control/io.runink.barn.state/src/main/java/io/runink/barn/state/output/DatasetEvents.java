@@ -281,6 +281,10 @@ public record DatasetEvents(
                             partition == null
                                     ? null
                                     : RunAttributes.of(origin).hours(write.node(), partition);
+                    // The changed outputs come first, and one of them is enough for a trigger.
+                    boolean fired =
+                            changes.stream()
+                                    .anyMatch(it -> it.changed() && it.dataset().equals(dataset));
                     changes.add(
                             new Backlog.Change(
                                     dataset,
@@ -289,7 +293,7 @@ public record DatasetEvents(
                                     partition,
                                     hours,
                                     write.changed(),
-                                    others));
+                                    fired ? List.of() : others));
                 }
             }
         }
