@@ -73,13 +73,19 @@ public record AppliedMask(
         if (method != Masking.GENERALIZE || required != Masking.GENERALIZE) {
             return method.compareTo(required) <= 0;
         }
-        Field applied =
-                new Field(
-                        "", "", type, true, method, null, List.of(), List.of(), null, null,
-                        precision);
         // After a cast, a number of characters cannot be compared with a period or a multiple.
         return Generalization.standard(type).equals(Generalization.standard(origin.type()))
-                && Exposure.of(origin, applied).isEmpty();
+                && Exposure.of(origin, field()).isEmpty();
+    }
+
+    /** Returns whether its generalization retains no more detail than another generalization. */
+    public boolean asCoarseAs(AppliedMask other) {
+        return satisfies(other.field());
+    }
+
+    private Field field() {
+        return new Field(
+                "", "", type, true, method, null, List.of(), List.of(), null, null, precision);
     }
 
     /** Returns whether a rule that the unmasked values satisfy also holds for the masked ones. */
@@ -153,8 +159,18 @@ public record AppliedMask(
                     && all.stream().anyMatch(it -> it.personal() && it.masks().isEmpty())) {
                 return Optional.empty();
             }
-            return ColumnOrigin.weakestMask(personal.isEmpty() ? believed : personal)
+            List<ColumnOrigin> decisive = personal.isEmpty() ? believed : personal;
+            return ColumnOrigin.weakestMask(decisive)
+                    .map(mask ->
+                            mask.method() == Masking.GENERALIZE ? finest(decisive, mask) : mask)
                     .map(mask -> new Stored(mask, !all.stream().allMatch(it -> direct(it, mask))));
+        }
+
+        private static AppliedMask finest(List<ColumnOrigin> origins, AppliedMask first) {
+            return origins.stream()
+                    .flatMap(it -> it.mask().stream())
+                    .filter(it -> it.method() == Masking.GENERALIZE)
+                    .reduce(first, (one, other) -> other.asCoarseAs(one) ? one : other);
         }
 
         private static boolean direct(ColumnOrigin origin, AppliedMask mask) {

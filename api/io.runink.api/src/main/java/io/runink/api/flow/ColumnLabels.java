@@ -31,7 +31,7 @@ public final class ColumnLabels {
     private final Map<String, Map<String, List<ColumnOrigin>>> byNode = new HashMap<>();
     private final Map<String, Map<String, Field>> inherited;
     private final Map<String, List<Field>> reachable;
-    private final Set<String> unconfirmed;
+    private final Map<String, Set<String>> unconfirmed;
     private final Map<String, List<Field>> subjectKeys = new HashMap<>();
     private final Map<String, Map<String, AppliedMask.Stored>> claims = new HashMap<>();
 
@@ -55,15 +55,15 @@ public final class ColumnLabels {
             ColumnFlow flow,
             Map<String, Map<String, Field>> inherited,
             Map<String, List<Field>> reachable) {
-        this(flow, inherited, reachable, Set.of());
+        this(flow, inherited, reachable, Map.of());
     }
 
     private ColumnLabels(
             ColumnFlow flow,
             Map<String, Map<String, Field>> inherited,
             Map<String, List<Field>> reachable,
-            Set<String> unconfirmed) {
-        this.unconfirmed = Set.copyOf(unconfirmed);
+            Map<String, Set<String>> unconfirmed) {
+        this.unconfirmed = Map.copyOf(unconfirmed);
         this.reachable = Map.copyOf(reachable);
         this.flow = flow;
         this.inherited = Map.copyOf(inherited);
@@ -74,9 +74,13 @@ public final class ColumnLabels {
         return new ColumnLabels(ColumnFlow.of(dag));
     }
 
-    /** Returns the labels for the case that no record confirms the stored masks of some sources. */
-    public ColumnLabels doubting(Set<String> sources) {
-        return new ColumnLabels(flow, inherited, reachable, sources);
+    /**
+     * Returns the labels for the case that no record confirms some stored masks.
+     *
+     * @param columns the names of those columns, by source
+     */
+    public ColumnLabels doubting(Map<String, Set<String>> columns) {
+        return new ColumnLabels(flow, inherited, reachable, columns);
     }
 
     public ColumnFlow flow() {
@@ -256,7 +260,7 @@ public final class ColumnLabels {
         AppliedMask.Stored stored =
                 claims.computeIfAbsent(name, _ -> AppliedMask.Stored.claimedBy(flow.output(source)))
                         .get(field.name());
-        boolean doubted = unconfirmed.contains(name);
+        boolean doubted = unconfirmed.getOrDefault(name, Set.of()).contains(field.name());
         // A mere claim does not override what another contract requires of the dataset.
         if (stored != null && !(doubted && required != null)) {
             own = own.with(stored.mask()).with(Change.STORED);

@@ -1,5 +1,6 @@
 package io.runink.api.flow;
 
+import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -62,12 +63,25 @@ public record ErasedKeyCheck(Node node, Field column, boolean suppresses) {
         Contract contract = labels.flow().output(node);
         return keys.apply(node).stream()
                 .filter(_ -> !contract.inferred() || contract.referenced())
-                .filter(column ->
-                        labels.origins(node, column.name()).stream()
-                                .noneMatch(it ->
-                                        it.basis() != ColumnOrigin.Basis.ASSUMED
-                                                && !it.masks().isEmpty()))
+                .filter(it -> !masked(node, contract, labels.origins(node, it.name())))
                 .toList();
+    }
+
+    /**
+     * A mask that a source only claims does not count, because a label needs no approval. The
+     * exception is a generalization, unless a declared contract reads a key with it.
+     */
+    private static boolean masked(Node node, Contract contract, List<ColumnOrigin> origins) {
+        boolean declared = node instanceof Node.Source && !contract.referenced();
+        List<AppliedMask> claimed =
+                origins.stream()
+                        .filter(it -> it.has(ColumnOrigin.Change.STORED))
+                        .flatMap(it -> it.masks().stream().limit(1))
+                        .filter(it -> declared || it.method() != Masking.GENERALIZE)
+                        .toList();
+        return origins.stream()
+                .filter(it -> it.basis() != ColumnOrigin.Basis.ASSUMED)
+                .anyMatch(it -> !claimed.containsAll(it.masks()));
     }
 
     private static Map<String, Boolean> copied(

@@ -37,7 +37,8 @@ public record PersonalDataReport(
      * @param rule the mask that the contract of its origin requires; empty for none
      * @param key the name of the mask's secret; empty for none
      * @param of the dataset and column of its origin; empty for a source column
-     * @param assumed whether a task could not trace it. The column {@code *} stands for all
+     * @param assumed whether a task could not trace it, or only a contract claims its mask. The
+     *     column {@code *} stands for all
      */
     public record PersonalDataColumn(
             String herd,

@@ -33,6 +33,7 @@ import io.runink.api.run.Reach;
 import io.runink.api.run.RunRequest;
 import io.runink.api.run.Runs;
 import io.runink.api.run.SlicePool;
+import io.runink.api.scheme.Schemes;
 import io.runink.control.binding.RequestBinder;
 import io.runink.control.binding.StoredMaskCheck;
 import io.runink.control.error.ControlError;
@@ -43,6 +44,7 @@ import io.runink.control.node.NodeCapacity;
 import io.runink.control.node.NodeSizing;
 import io.runink.control.node.PortableSlices;
 import io.runink.control.partition.PartitionFiller;
+import io.runink.dataset.DatasetRecords;
 import io.runink.support.run.RunAttributes;
 import java.io.IOException;
 import java.time.Clock;
@@ -122,13 +124,11 @@ final class RunPlanner {
                         ? uris
                         : DatasetResolver.resolve(
                                 request.toBuilder().inputs(Map.of()).build(), plugins(), false);
-        new StoredMaskCheck(
-                        herd.name(),
-                        dag,
-                        read,
-                        store.image(),
-                        plugins().schemes().or(dag.schemes()))
-                .require();
+        BarnImage image = store.image();
+        DatasetRecords records = DatasetRecords.of(image);
+        boolean complete = records.imported() || image.runs().isEmpty();
+        Schemes schemes = plugins().schemes().or(dag.schemes());
+        new StoredMaskCheck(herd.name(), dag, read, records, complete, schemes).require();
     }
 
     /** Like {@link #plan}, but starts no slice, stores no DAG, and tolerates missing inputs. */

@@ -2,6 +2,7 @@ package io.runink.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.runink.api.contract.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.contract.Rule;
@@ -82,6 +83,7 @@ final class SourceReferenceTest {
                                             "ca=file::a",
                                             "at=text::a",
                                             "deleted=text::a",
+                                            "formulas=text::a",
                                             "mode=choice:append|replace|merge|history:a"),
                                     ConnectorDescriptor.HOST,
                                     5_000),
@@ -213,6 +215,55 @@ final class SourceReferenceTest {
                 .isEqualTo(uri.contains("{land}") ? List.of("DE") : List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "replace, id.primary-key email.required age.at-least, ''",
+        "merge, id.primary-key, email.required age.at-least",
+        "append, '', email.required age.at-least"
+    })
+    void theRowsOfEarlierRunsAreNotRejected(String mode, String rejecting, String warning)
+            throws IOException {
+        scenario("load", MASKED + "@sink(\"store://db/x/people\", mode=\"" + mode + "\")");
+
+        List<Rule> rules = contract(read(source("people"))).rules();
+
+        for (String id : List.of("id.primary-key", "email.required", "age.at-least")) {
+            assertThat(rules.stream().filter(it -> it.id().equals(id)).map(Rule::action))
+                    .as(id)
+                    .isEqualTo(
+                            rejecting.contains(id)
+                                    ? List.of(Action.QUARANTINE)
+                                    : warning.contains(id) ? List.of(Action.WARN) : List.of());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 4", "4, 2"})
+    void aUnionHasItsFinestGeneralization(String one, String other) throws IOException {
+        scenario(
+                "load",
+                """
+                @source("csv://in.csv", contract="Old")
+                @step("mask", "email", name="a", from="source", to="%s")
+                @step("mask", "email", name="b", from="source", to="%s")
+                @step("union", from=["a", "b"])
+                @sink("csv://a.csv")\
+                """
+                        .formatted(one, other));
+
+        assertThat(contract(read(source("a.csv"))).labels())
+                .containsEntry("stored-masks", "email: generalize, to 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"legal-hold", "legalHold", "purpose", "lawfulBasis", "transfers"})
+    void theReaderHasTheLabelsThatGovernTheRows(String label) throws IOException {
+        workspace.with("K.java", CONTRACTS.replace("subject-key", label));
+        scenario("load", MASKED + "@sink(\"csv://a.csv\")");
+
+        assertThat(contract(read(source("a.csv"))).labels()).containsEntry(label, "email");
+    }
+
     @Test
     void aReaderOfAllChangesHasTheirKindAndNoKey() throws IOException {
         scenario("load", MASKED + "@sink(\"store://db/x/people\", mode=\"merge\")");
@@ -320,6 +371,8 @@ final class SourceReferenceTest {
                     ref="events" | RNK-COMPILE-124 | no installed connector can read
                     ref="day_*" | RNK-COMPILE-124 | does not consist of files
                     ref="raw.people", contract="Old" | RNK-COMPILE-124 | remove 'contract'
+                    ref="raw.people", query="SELECT 1" | RNK-COMPILE-124 | remove 'query'
+                    ref="sheet" | RNK-COMPILE-124 | adds apostrophes
                     "csv://a.csv", ref="a.csv" | RNK-SCENARIO | both a URI and 'ref'
                     ref="raw.people", sinse="id" | RNK-COMPILE-052 | did you mean 'since'?
                     """)
@@ -333,6 +386,7 @@ final class SourceReferenceTest {
                         @sink("store://db/x/old.people")
                         @sink("store://db/x/day_{day}")
                         @sink("store://db/x/twice")
+                        @sink("store://db/x/sheet", formulas="escape")
                         @sink("hook://events")\
                         """);
         scenario("other", MASKED + "@step(\"select\", \"id\")\n@sink(\"store://db/x/twice\")");

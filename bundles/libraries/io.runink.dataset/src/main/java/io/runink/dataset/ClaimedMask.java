@@ -1,6 +1,8 @@
 package io.runink.dataset;
 
+import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.PartitionKey;
@@ -9,10 +11,12 @@ import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
 import io.runink.spi.connector.ColumnNames;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,13 +25,16 @@ import java.util.stream.Stream;
  * describes intentions, whereas a record describes stored rows.
  *
  * @param contradictions the layers in which the column may be less protected
- * @param confirmed whether Runink has written the rows, and all of them with this mask
+ * @param written whether Runink has written the column there
+ * @param confirmed whether, in addition, its runs have applied this mask to all values. Otherwise
+ *     those may have copied values that another contract only claims to be masked
  */
 public record ClaimedMask(
         Node.Source source,
         String column,
         AppliedMask.Stored mask,
         List<Contradiction> contradictions,
+        boolean written,
         boolean confirmed) {
 
     private static final Pattern PARTITION = Pattern.compile("\\?{4}-\\?\\?(-\\?\\?(T\\?\\?)?)?");
@@ -37,7 +44,19 @@ public record ClaimedMask(
      *
      * @param form the weaker form of their values; empty if their content is unknown
      */
-    public record Contradiction(Dataset dataset, Layer layer, Optional<Form> form) {}
+    public record Contradiction(Dataset dataset, Layer layer, Optional<Form> form, Rows rows) {}
+
+    /** How the rows of a contradiction can be removed, from the easiest to the hardest. */
+    public enum Rows {
+        /** A refresh writes them again, or says why it cannot. */
+        CURRENT,
+        /** A refresh has left them. A user can remove them, and confirm that. */
+        LEFT_OVER,
+        /** No refresh is offered for them, because too little is known about them. */
+        UNTRACKED,
+        /** They are in the earlier versions of a table. */
+        EARLIER_VERSION
+    }
 
     /**
      * Compares the claims of a source with the records of all herds.
@@ -52,30 +71,96 @@ public record ClaimedMask(
                 claims.isEmpty() ? List.of() : records(source, uri, records, schemes);
         List<ClaimedMask> all = new ArrayList<>();
         claims.forEach((column, mask) -> {
-            String external = ColumnNames.sourceName(contract.field(column).orElseThrow());
-            Form claimed = new Form(List.of(Form.Mask.of(mask.mask(), "")));
+            Field field = contract.field(column).orElseThrow();
             List<Contradiction> weaker = new ArrayList<>();
             boolean written = false;
+            boolean proven = true;
             for (DatasetRecord record : found) {
-                for (Layer layer : record.layers(periods(record.uri(), uri))) {
-                    Content content = records.content(layer.content());
-                    Optional<Form> form =
-                            // A source falls back to a column's own name.
-                            Stream.of(external, column, DatasetLabel.Copies.ANY)
-                                    .flatMap(it -> content.column(it).stream())
-                                    .flatMap(it -> it.forms().stream())
-                                    .filter(it -> it.weakerThan(claimed))
-                                    .findFirst();
+                for (Layer layer : layers(record, uri)) {
+                    Content content = content(records, record, layer);
+                    List<Content.Column> stored = columns(content, field);
+                    Optional<Form> form = weaker(stored, mask, UnaryOperator.identity());
                     if (form.isPresent() || content.kind() == Content.Kind.UNKNOWN) {
-                        weaker.add(new Contradiction(record.dataset(), layer, form));
+                        Rows rows = rows(records, record, layer, form);
+                        weaker.add(new Contradiction(record.dataset(), layer, form, rows));
                     }
-                    written |= content.kind() == Content.Kind.LISTED;
+                    written |= content.kind() == Content.Kind.LISTED && !stored.isEmpty();
+                    proven &= weaker(stored, mask, Form::proven).isEmpty();
                 }
             }
-            boolean confirmed = written && weaker.isEmpty();
-            all.add(new ClaimedMask(source, column, mask, List.copyOf(weaker), confirmed));
+            boolean confirmed = written && proven && weaker.isEmpty();
+            all.add(new ClaimedMask(source, column, mask, List.copyOf(weaker), written, confirmed));
         });
         return all;
+    }
+
+    /** Rows that a user has deleted remain in the earlier versions of their table. */
+    private static List<Layer> layers(DatasetRecord record, String uri) {
+        return record.layers(periods(record.uri(), uri)).stream()
+                .filter(it -> it.equals(record.replaced()) || !WeakLayer.removed(record, it))
+                .toList();
+    }
+
+    /** A write that has not completed may have renamed columns already. */
+    private static Content content(DatasetRecords records, DatasetRecord record, Layer layer) {
+        Content content = records.content(layer.content());
+        for (Layer it : record.layers()) {
+            content = content.renamed(records.content(it.content()).was());
+        }
+        return content;
+    }
+
+    /** A source falls back to a column's own name. */
+    private static List<Content.Column> columns(Content content, Field field) {
+        return Stream.of(ColumnNames.sourceName(field), field.name(), DatasetLabel.Copies.ANY)
+                .flatMap(it -> content.column(it).stream())
+                .toList();
+    }
+
+    private static Optional<Form> weaker(
+            List<Content.Column> columns, AppliedMask.Stored claim, UnaryOperator<Form> believed) {
+        return columns.stream()
+                .flatMap(column ->
+                        column.forms().stream()
+                                .map(believed)
+                                .filter(it -> !satisfies(column, it, claim)))
+                .findFirst();
+    }
+
+    private static boolean satisfies(Content.Column column, Form form, AppliedMask.Stored claim) {
+        AppliedMask wanted = claim.mask();
+        Form claimed = new Form(List.of(Form.Mask.of(wanted, "")));
+        Form.Mask own = form.strongest().orElse(null);
+        if (own == null
+                || own.method() != Masking.GENERALIZE
+                || wanted.method() != Masking.GENERALIZE
+                || !form.weakerThan(claimed)) {
+            return !form.weakerThan(claimed);
+        }
+        if (claim.computed()) {
+            // It can combine several generalized columns, and the claim names one of their masks.
+            return column.forms().stream()
+                    .flatMap(it -> it.strongest().stream())
+                    .anyMatch(it ->
+                            it.method() == Masking.GENERALIZE
+                                    && !new Form(List.of(it)).weakerThan(claimed));
+        }
+        String precision = own.precision().isEmpty() ? null : own.precision();
+        return column.type().equals(wanted.type().toString())
+                && new AppliedMask(own.method(), "", precision, wanted.type(), true)
+                        .asCoarseAs(wanted);
+    }
+
+    private static Rows rows(
+            DatasetRecords records, DatasetRecord record, Layer layer, Optional<Form> form) {
+        if (layer.equals(record.replaced())) {
+            return Rows.EARLIER_VERSION;
+        }
+        boolean imported = layer.until().isBefore(records.since().orElse(Instant.MAX));
+        if (form.isEmpty() || (layer.residual() && imported)) {
+            return Rows.UNTRACKED;
+        }
+        return layer.residual() ? Rows.LEFT_OVER : Rows.CURRENT;
     }
 
     private static List<DatasetRecord> records(
@@ -84,7 +169,7 @@ public record ClaimedMask(
         return Dataset.of("", uri, schemes)
                 .filter(_ -> DatasetLabel.identified(source, uri))
                 .stream()
-                .flatMap(it -> records.overlapping(it, schemes).stream())
+                .flatMap(it -> records.readBy(source, it, schemes).stream())
                 .filter(it -> DatasetLabel.readsPart(source, it.dataset().part()))
                 .filter(it -> DatasetOverlap.exists(uri, it.uri(), schemes))
                 .toList();

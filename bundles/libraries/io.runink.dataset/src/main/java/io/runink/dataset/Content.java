@@ -6,6 +6,7 @@ import io.runink.api.flow.DatasetLabel;
 import io.runink.json.Json;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +18,11 @@ import java.util.stream.Stream;
  * What rows contain. It names no dataset, so that equal contents are stored once.
  *
  * @param labels the protection that contracts require of the columns
+ * @param was the previous names of columns, by their present names. A table renames such a column
+ *     when these rows are written, so its earlier values get the new name
  */
-public record Content(Kind kind, List<Column> columns, List<Label> labels) {
+public record Content(
+        Kind kind, List<Column> columns, List<Label> labels, Map<String, String> was) {
 
     /** The content of rows whose pipeline is no longer stored. */
     public static final Content UNKNOWN = new Content(Kind.UNKNOWN, List.of(), List.of());
@@ -83,6 +87,10 @@ public record Content(Kind kind, List<Column> columns, List<Label> labels) {
             return key || personal.compareTo(Personal.POSSIBLE) >= 0;
         }
 
+        private Column named(String other) {
+            return new Column(other, type, personal, key, required, forms, origins);
+        }
+
         /** Returns a column that has the values of both, and the name and type of this one. */
         Column plus(Column other) {
             return new Column(
@@ -111,6 +119,12 @@ public record Content(Kind kind, List<Column> columns, List<Label> labels) {
     public Content {
         columns = List.copyOf(columns);
         labels = labels.stream().distinct().toList();
+        was = Map.copyOf(was);
+    }
+
+    /** Describes rows whose columns were not renamed. */
+    public Content(Kind kind, List<Column> columns, List<Label> labels) {
+        this(kind, columns, labels, Map.of());
     }
 
     /** Returns the name under which records refer to it. */
@@ -147,6 +161,20 @@ public record Content(Kind kind, List<Column> columns, List<Label> labels) {
                 Collections.max(List.of(kind, other.kind)),
                 List.copyOf(all.values()),
                 concat(labels, other.labels));
+    }
+
+    /**
+     * Returns the content after its table has renamed columns.
+     *
+     * @param names as in {@link #was}. A column keeps its name if the new one is in use
+     */
+    Content renamed(Map<String, String> names) {
+        List<Column> all = new ArrayList<>(columns);
+        names.forEach((now, before) ->
+                column(before)
+                        .filter(_ -> column(now).isEmpty())
+                        .ifPresent(it -> all.set(columns.indexOf(it), it.named(now))));
+        return new Content(kind, all, labels, was);
     }
 
     /** Returns what remains in a table after all rows were updated with other columns. */

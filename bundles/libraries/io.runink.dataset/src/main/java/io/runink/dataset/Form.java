@@ -28,8 +28,15 @@ public record Form(List<Mask> masks) {
      * @param key the name of the secret of a pseudonym or token; otherwise empty
      * @param precision the detail that a generalization retains; empty for the default
      * @param secret the {@link #fingerprint} of the secret's value; empty if it is unknown
+     * @param claimed whether only the contract of a source states it
      */
-    public record Mask(Masking method, String key, String precision, String secret) {
+    public record Mask(
+            Masking method, String key, String precision, String secret, boolean claimed) {
+
+        /** Describes a mask that a run has applied. */
+        public Mask(Masking method, String key, String precision, String secret) {
+            this(method, key, precision, secret, false);
+        }
 
         static Mask of(AppliedMask mask, String secret) {
             return new Mask(
@@ -63,6 +70,19 @@ public record Form(List<Mask> masks) {
     /** Returns the form after further masks. */
     Form then(List<Mask> later) {
         return new Form(Stream.concat(masks.stream(), later.stream()).toList());
+    }
+
+    /** Returns the form of values that are only claimed to have this one. */
+    Form asClaimed() {
+        return new Form(
+                masks.stream()
+                        .map(it -> new Mask(it.method, it.key, it.precision, it.secret, true))
+                        .toList());
+    }
+
+    /** Returns the form that the values have if every claim is false. */
+    public Form proven() {
+        return new Form(masks.stream().filter(it -> !it.claimed).toList());
     }
 
     /** Returns the mask that hides the most; empty for clear values. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -23,11 +24,13 @@ import java.util.stream.Stream;
  * values, and the records of the inputs say in which form those arrive.
  *
  * @param secrets returns the fingerprint of a secret; empty if it is unknown
+ * @param files whether a source reads files, whose records overlap it only if it reads them
  */
 record NodeColumns(
         ColumnLabels labels,
         Function<Node.Source, StoredInput> inputs,
-        UnaryOperator<String> secrets) {
+        UnaryOperator<String> secrets,
+        Predicate<Node.Source> files) {
 
     /** The values that reach a column from one origin. */
     private record Path(ColumnOrigin origin, Personal personal, boolean key, List<Form> forms) {
@@ -110,7 +113,11 @@ record NodeColumns(
                                 .toList();
         List<Form> read = new ArrayList<>(stored.map(Column::forms).orElse(List.of()));
         if (read.isEmpty() || (!input.certain() && declared.isEmpty())) {
-            read.add(new Form(declared.stream().map(it -> Form.Mask.of(it, "")).toList()));
+            read.add(
+                    new Form(declared.stream().map(it -> Form.Mask.of(it, "")).toList())
+                            .asClaimed());
+        } else if (!input.certain() && source != null && !confirms(source)) {
+            read.replaceAll(Form::asClaimed);
         }
         List<Form.Mask> applied =
                 origin.masks().stream()
@@ -123,6 +130,11 @@ record NodeColumns(
                 personal(origin, stored.map(Column::personal).orElse(Personal.NO)),
                 copied && (labels.subjectKey(origin) || stored.filter(Column::key).isPresent()),
                 read.stream().map(it -> it.then(applied)).toList());
+    }
+
+    /** The records of a query's tables, or of a similar table, say nothing about its own rows. */
+    private boolean confirms(Node.Source source) {
+        return files.test(source) || labels.flow().output(source).referenced();
     }
 
     private String secret(AppliedMask mask) {

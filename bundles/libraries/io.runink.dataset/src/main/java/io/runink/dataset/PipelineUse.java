@@ -15,6 +15,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
+import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.Schemes;
 import io.runink.api.table.SinkColumns;
 import io.runink.spi.connector.ColumnNames;
@@ -157,13 +158,33 @@ public final class PipelineUse {
     Content content(
             Node node, Function<Node.Source, StoredInput> inputs, UnaryOperator<String> secrets) {
         Node own = declared.node(node.name());
-        NodeColumns columns = new NodeColumns(labels, inputs, secrets);
+        NodeColumns columns =
+                new NodeColumns(
+                        labels, inputs, secrets, it -> schemes.of(it.uri()).is(DatasetKind.FILES));
         return new Content(
                 Content.Kind.LISTED,
                 labels.flow().output(own).fields().stream()
                         .map(it -> columns.of(own, it, name(own, it)))
                         .toList(),
-                protection.computeIfAbsent(own.name(), _ -> protection(own)));
+                protection.computeIfAbsent(own.name(), _ -> protection(own)),
+                own instanceof Node.Sink sink ? previousNames(sink) : Map.of());
+    }
+
+    private Map<String, String> previousNames(Node.Sink sink) {
+        Map<String, String> names = new HashMap<>();
+        for (Field column : sinks.contract(sink).fields()) {
+            if (column.was() != null && isTable(sink)) {
+                names.put(ColumnNames.sourceName(column), column.was());
+            }
+        }
+        return names;
+    }
+
+    private boolean isTable(Node.Sink sink) {
+        return dataset(sink)
+                .flatMap(it -> DatasetName.of(it.uri()))
+                .filter(it -> it.type(schemes).equals("TABLE"))
+                .isPresent();
     }
 
     private List<Content.Label> protection(Node node) {
@@ -180,10 +201,9 @@ public final class PipelineUse {
         if (!(node instanceof Node.Sink sink)) {
             return ColumnNames.sourceName(column);
         }
-        return dataset(sink)
-                .flatMap(it -> DatasetName.of(it.uri()))
-                .filter(it -> it.type(schemes).equals("TABLE"))
-                .flatMap(_ -> sinks.contract(sink).field(column.name()))
+        return sinks.contract(sink)
+                .field(column.name())
+                .filter(_ -> isTable(sink))
                 .map(ColumnNames::sourceName)
                 .orElse(column.name());
     }

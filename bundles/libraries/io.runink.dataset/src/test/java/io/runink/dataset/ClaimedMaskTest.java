@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,11 +28,11 @@ final class ClaimedMaskTest {
     private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
     private Instant now = Instant.EPOCH;
 
-    private static Content content(String column, String mask) {
-        Form form =
-                new Form(
-                        Masking.parse(mask).map(it -> new Form.Mask(it, "", "", "")).stream()
-                                .toList());
+    private boolean versioned;
+    private Map<String, List<String>> options = Map.of();
+
+    /** Each mask, such as {@code generalize/2}, is one form of the column. */
+    private static Content content(String column, String masks) {
         return new Content(
                 Content.Kind.LISTED,
                 List.of(
@@ -41,9 +42,16 @@ final class ClaimedMaskTest {
                                 Content.Personal.YES,
                                 false,
                                 "",
-                                List.of(form),
+                                Stream.of(masks.split(" ", -1)).map(ClaimedMaskTest::form).toList(),
                                 List.of())),
                 List.of());
+    }
+
+    private static Form form(String mask) {
+        String[] parts = (mask + "/").split("/", -1);
+        return new Form(
+                Masking.parse(parts[0]).map(it -> new Form.Mask(it, "", parts[1], "")).stream()
+                        .toList());
     }
 
     private void write(String uri, Content content, Periods periods, Rewrite rewrite) {
@@ -58,13 +66,18 @@ final class ClaimedMaskTest {
                         "load",
                         "sink",
                         List.of(),
-                        rewrite),
+                        rewrite,
+                        versioned),
                 now,
                 now,
                 now);
     }
 
     private String verdict(String uri) {
+        return verdict(uri, "pseudonym, key people");
+    }
+
+    private String verdict(String uri, String mask) {
         Field email =
                 new Field("email", "email", DataType.of(DataType.Kind.STRING), true, null, null);
         Contract contract =
@@ -80,9 +93,8 @@ final class ClaimedMaskTest {
                         null,
                         null,
                         List.of(),
-                        new TreeMap<>(
-                                Map.of(AppliedMask.Stored.LABEL, "email: pseudonym, key people")));
-        Node.Source source = new Node.Source("in", uri, "C", true);
+                        new TreeMap<>(Map.of(AppliedMask.Stored.LABEL, "email: " + mask)));
+        Node.Source source = new Node.Source("in", uri, "C", true, new TreeMap<>(options));
         Dag dag =
                 new Dag(
                         Dag.REFERENCES,
@@ -143,6 +155,80 @@ final class ClaimedMaskTest {
         write(days, content("email", "pseudonym"), Periods.of("2027-01-02"), Rewrite.ALL);
 
         assertThat(verdict(uri)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    generalize/2 | generalize, to 4 | confirmed
+                    generalize | generalize, to 3 | confirmed
+                    generalize/2 generalize/4 | generalize, to 4 | confirmed
+                    generalize/2 generalize/4 | generalize, to 2 | weaker
+                    generalize/2 generalize/year | generalize, to 2, computed | confirmed
+                    generalize/2 clear | generalize, to 2, computed | weaker
+                    generalize/month | generalize, to year, computed | weaker
+                    """)
+    void precisionsAreOrdered(String stored, String claimed, String expected) {
+        write(TABLE, content("email", stored), Periods.ALL, Rewrite.ALL);
+
+        assertThat(verdict(TABLE, claimed)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"snapshot, weaker", "version, weaker", "at, weaker", "since, confirmed"})
+    void anEarlierVersionHasTheReplacedRows(String option, String expected) {
+        versioned = true;
+        options = Map.of(option, List.of("1"));
+        write(TABLE, content("email", "clear"), Periods.ALL, Rewrite.ALL);
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
+
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, confirmed", "false, weaker"})
+    void anAcceptanceEndsAContradictionOnlyAfterAllRowsWereRead(boolean rebuilt, String expected) {
+        versioned = true;
+        editor.start(now);
+        Content masked = content("email", "pseudonym");
+        write(TABLE, content("email", "clear"), Periods.ALL, Rewrite.NONE);
+        write(TABLE, masked, Periods.ALL, Rewrite.KEYS);
+        DatasetRecord record = editor.records().in("").findFirst().orElseThrow();
+        String accepted =
+                WeakLayer.reference(WeakLayer.of(editor.records(), record, masked), rebuilt);
+
+        editor.change(
+                record.dataset(),
+                new DatasetChange(DatasetChange.Cause.ACCEPTANCE, Periods.ALL, now, now, accepted));
+
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+        options = Map.of("snapshot", List.of("1"));
+        assertThat(verdict(TABLE)).isEqualTo("weaker");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, weaker", "KEYS, weaker", "ALL, confirmed"})
+    void earlierValuesFollowARenamedColumn(Rewrite rewrite, String expected) {
+        Content masked = content("email", "pseudonym");
+        write(TABLE, content("mail", "clear"), Periods.ALL, Rewrite.NONE);
+        write(
+                TABLE,
+                new Content(masked.kind(), masked.columns(), List.of(), Map.of("email", "mail")),
+                Periods.ALL,
+                rewrite);
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+
+        write(TABLE, masked, Periods.ALL, rewrite);
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+    }
+
+    @Test
+    void aColumnThatNoRunHasWrittenIsNotConfirmed() {
+        write(TABLE, content("phone", "pseudonym"), Periods.ALL, Rewrite.ALL);
+
+        assertThat(verdict(TABLE)).isEqualTo("unknown");
     }
 
     @Test

@@ -269,6 +269,15 @@ final class SubjectRows {
         Contract contract = by.contract(source);
         List<Field> keys = key.columns(contract);
         String dataset = by.dataset(context, source).uri();
+        boolean untraced = !key.masked(contract).isEmpty() && !inputs.followed(by, source);
+        if (untraced && search.canRead(by, source) && search.exists(by, source)) {
+            // Another system has written these rows, so nothing confirms their masks.
+            Optional.of(key.claimed(contract))
+                    .filter(it -> !it.isEmpty())
+                    .flatMap(it -> sources.find(by, source, it))
+                    .ifPresent(found::addAll);
+            unsearched.put(dataset, "its subject key is masked, and its rows cannot be traced");
+        }
         if (keys.isEmpty()) {
             if (key.excludes(contract) || inputs.followed(by, source)) {
                 return true;

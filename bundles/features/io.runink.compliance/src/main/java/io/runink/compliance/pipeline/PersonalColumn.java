@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param rule the applied mask, or else the required one; empty if neither is specified
  * @param key the secret of that mask; empty for none
  * @param masked whether its values are masked
+ * @param claimed whether only the contract of a source states that they are
  * @param of the dataset and column of its origin; empty for a source column
  */
 public record PersonalColumn(
@@ -47,6 +48,7 @@ public record PersonalColumn(
         String rule,
         String key,
         boolean masked,
+        boolean claimed,
         String of) {
 
     /** Returns the personal columns that a run reads and writes. */
@@ -188,7 +190,13 @@ public record PersonalColumn(
     private PersonalColumn unmasked(PipelineRun writer, Contract its, Field field) {
         String id = its.inferred() ? "" : its.id() + "@" + its.version();
         return new PersonalColumn(
-                writer, dataset, field.name(), false, id, false, rule, "", false, of);
+                writer, dataset, field.name(), false, id, false, rule, "", false, false, of);
+    }
+
+    /** Returns a copy with the mask that the record of its dataset shows. */
+    PersonalColumn masked(String method, String secret, boolean unproven) {
+        return new PersonalColumn(
+                by, dataset, column, source, contract, marked, method, secret, true, unproven, of);
     }
 
     private record Identity(
@@ -309,6 +317,7 @@ public record PersonalColumn(
                         .orElse(""),
                 mask.map(AppliedMask::key).orElse(Objects.toString(ruled.maskKey(), "")),
                 mask.isPresent(),
+                false,
                 of);
     }
 }

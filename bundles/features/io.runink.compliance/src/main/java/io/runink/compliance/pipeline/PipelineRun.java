@@ -77,9 +77,9 @@ public record PipelineRun(RunRecord run, Dag dag, List<DataFlow> flows) {
                         it -> other.flows.stream().anyMatch(read -> read.from().contains(it.to())));
     }
 
-    /** Returns the contracts that are not inferred. */
+    /** Returns the contracts that are not inferred, and those of sources with {@code ref}. */
     public List<Contract> declared() {
-        return dag.contracts().stream().filter(it -> !it.inferred()).toList();
+        return dag.contracts().stream().filter(it -> !it.inferred() || it.referenced()).toList();
     }
 
     /** Returns the distinct values of a label in the declared contracts, sorted. */

@@ -3,22 +3,29 @@ package io.runink.compliance.pipeline;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.run.Bindings;
+import io.runink.api.run.RunRecord;
 import io.runink.api.secret.SecretProvider;
+import io.runink.dataset.ClaimedMask;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.Form;
 import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RunUse;
+import io.runink.dataset.StoredInput;
 import io.runink.dataset.WeakLayer;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.connector.ColumnNames;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +94,109 @@ public final class StoredMasks {
                 .map(Field::name)
                 .findFirst()
                 .orElse(column.name());
+    }
+
+    /**
+     * Corrects the masks of columns with the records. A pipeline does not know the masks that its
+     * contracts omit, nor whether those that they claim were applied.
+     */
+    public List<PersonalColumn> recorded(List<PersonalColumn> columns) {
+        Set<List<Object>> masked = new HashSet<>();
+        columns.stream().filter(PersonalColumn::masked).forEach(it -> masked.add(place(it)));
+        // If another version masks the column, the masked rows are those of that version.
+        return columns.stream()
+                .map(it -> it.masked() || masked.contains(place(it)) ? it : inherited(it))
+                .map(this::doubted)
+                .toList();
+    }
+
+    private static List<Object> place(PersonalColumn it) {
+        RunRecord run = it.by().run();
+        return List.of(run.herd(), run.scenario(), it.dataset(), it.column(), it.source());
+    }
+
+    /** Returns the sources or sinks that have a column. */
+    private Stream<Node> ends(PersonalColumn column) {
+        PipelineRun by = column.by();
+        return by.ends()
+                .filter(it -> it instanceof Node.Source == column.source())
+                .filter(it -> by.contract(it).field(column.column()).isPresent())
+                .filter(it -> by.dataset(log.context(), it).equals(column.dataset()));
+    }
+
+    private PersonalColumn inherited(PersonalColumn column) {
+        List<Form> forms = new ArrayList<>();
+        for (Node end : ends(column).toList()) {
+            List<Form> own =
+                    end instanceof Node.Sink sink
+                            ? overwritten(column.by(), sink, column.column())
+                                    ? written(column, sink)
+                                    : List.of()
+                            : read(column, (Node.Source) end);
+            forms.addAll(own.isEmpty() ? List.of(Form.CLEAR) : own);
+        }
+        return forms.stream()
+                .filter(_ -> !forms.contains(Form.CLEAR))
+                .flatMap(it -> it.strongest().stream())
+                .max(Comparator.comparing(Form.Mask::method))
+                .map(it -> column.masked(it.method().text(), it.key(), unproven(forms)))
+                .orElse(column);
+    }
+
+    /** Marks a masked column whose mask is only claimed. */
+    public PersonalColumn doubted(PersonalColumn column) {
+        return column.masked() && ends(column).anyMatch(it -> claimed(column, it))
+                ? column.masked(column.rule(), column.key(), true)
+                : column;
+    }
+
+    private boolean claimed(PersonalColumn column, Node end) {
+        if (end instanceof Node.Sink sink) {
+            return unproven(written(column, sink));
+        }
+        PipelineRun by = column.by();
+        String uri = by.allPartitions(log.context(), end);
+        return ClaimedMask.of(by.dag(), (Node.Source) end, uri, records, by.schemes(log.context()))
+                .stream()
+                .anyMatch(it -> it.column().equals(column.column()) && !it.confirmed());
+    }
+
+    private static boolean unproven(List<Form> forms) {
+        return forms.stream()
+                .anyMatch(it -> !it.equals(Form.CLEAR) && it.proven().equals(Form.CLEAR));
+    }
+
+    /** Returns the forms in which the rows of a column's own pipeline have it. */
+    private List<Form> written(PersonalColumn column, Node.Sink sink) {
+        return record(column.by(), sink).stream()
+                .flatMap(it -> it.layers().stream().filter(own -> !WeakLayer.removed(it, own)))
+                .filter(it -> it.pipeline().equals(column.by().run().scenario()))
+                .flatMap(it -> forms(records.content(it.content()), column, sink))
+                .toList();
+    }
+
+    /** Returns the forms in all partitions of a source; empty unless they are certain. */
+    private List<Form> read(PersonalColumn column, Node.Source source) {
+        PipelineUse pipeline = pipeline(column.by()).orElse(null);
+        if (pipeline == null) {
+            return List.of();
+        }
+        Bindings last = Bindings.of(column.by().run());
+        List<StoredInput> inputs =
+                Stream.of(last, last.partitioned(""))
+                        .map(it -> new RunUse(pipeline, it, records, _ -> "").input(source))
+                        .toList();
+        return inputs.stream()
+                        .allMatch(it -> it.certain() && it.written().kind() == Content.Kind.LISTED)
+                ? forms(inputs.getLast().written(), column, source).toList()
+                : List.of();
+    }
+
+    private static Stream<Form> forms(Content content, PersonalColumn column, Node end) {
+        return column.by().contract(end).field(column.column()).stream()
+                .flatMap(it -> Stream.of(ColumnNames.sourceName(it), it.name()))
+                .flatMap(it -> content.column(it).stream())
+                .flatMap(it -> it.forms().stream());
     }
 
     /** Omits the unmasked columns of earlier versions whose values were all masked since. */

@@ -1,5 +1,6 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
@@ -54,6 +55,25 @@ public record SubjectKey(String value, SubjectScope scope) {
     public List<Field> columns(Contract contract) {
         Set<String> masked = AppliedMask.Stored.claimedBy(contract).keySet();
         return scope.columns(contract).stream().filter(it -> !masked.contains(it.name())).toList();
+    }
+
+    /** Returns the columns that would be compared if their contract did not claim a mask. */
+    public List<Field> masked(Contract contract) {
+        List<Field> clear = columns(contract);
+        return scope.columns(contract).stream().filter(it -> !clear.contains(it)).toList();
+    }
+
+    /**
+     * Returns the {@link #masked} columns in which the value reveals a false claim. A generalized
+     * value may be that of another person.
+     */
+    public List<Field> claimed(Contract contract) {
+        List<Field> masked = masked(contract);
+        return AppliedMask.Stored.claimedBy(contract).entrySet().stream()
+                .filter(it -> it.getValue().mask().method() != Masking.GENERALIZE)
+                .flatMap(it -> contract.field(it.getKey()).stream())
+                .filter(masked::contains)
+                .toList();
     }
 
     /** Returns whether an origin has the key, possibly with a mask. */

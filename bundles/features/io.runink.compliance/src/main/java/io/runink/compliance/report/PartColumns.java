@@ -97,7 +97,7 @@ final class PartColumns {
                 from.key(),
                 from.masked() ? MaskState.MASKED : MaskState.CLEAR,
                 from.dataset().uri() + " " + from.column(),
-                copy.assumed(),
+                copy.assumed() || from.claimed(),
                 table.name());
     }
 }

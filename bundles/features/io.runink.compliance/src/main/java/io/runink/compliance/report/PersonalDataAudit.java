@@ -77,8 +77,9 @@ public record PersonalDataAudit(
     /** Lists the personal columns. */
     public PersonalDataReport inventory(String herd) {
         VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
+        StoredMasks stored = new StoredMasks(context, null);
         List<PersonalColumn> declared =
-                new StoredMasks(context, null).remaining(PersonalColumn.of(context, all));
+                stored.remaining(stored.recorded(PersonalColumn.of(context, all)));
 
         List<PersonalDataColumn> columns =
                 Stream.concat(
@@ -118,7 +119,7 @@ public record PersonalDataAudit(
                                 it.key(),
                                 it.masked() ? MaskState.MASKED : MaskState.CLEAR,
                                 it.of(),
-                                false,
+                                it.claimed(),
                                 it.dataset()))
                 .toList();
     }
@@ -163,7 +164,7 @@ public record PersonalDataAudit(
                 "masking",
                 evidence ->
                         new MaskingReport(
-                                describe(written),
+                                describe(written.stream().map(stored::doubted).toList()),
                                 keys,
                                 scanned,
                                 unsearched,

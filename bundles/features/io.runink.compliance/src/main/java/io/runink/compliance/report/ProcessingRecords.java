@@ -5,6 +5,7 @@ import io.runink.api.run.RunReport;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.PersonalColumn;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ProcessingReport;
 import io.runink.service.compliance.ProcessingReport.DataRecipient;
@@ -37,15 +38,16 @@ public record ProcessingRecords(
         Map<String, Herd> herds = context.barn().image().herds();
         List<ProcessingActivity> activities = new ArrayList<>();
         Map<List<String>, List<PersonalColumn>> pipelines =
-                PersonalColumn.of(context, all).stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        it ->
-                                                List.of(
-                                                        it.by().run().herd(),
-                                                        it.by().run().scenario()),
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
+                new StoredMasks(context, null)
+                        .recorded(PersonalColumn.of(context, all)).stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                it ->
+                                                        List.of(
+                                                                it.by().run().herd(),
+                                                                it.by().run().scenario()),
+                                                LinkedHashMap::new,
+                                                Collectors.toList()));
         for (List<PersonalColumn> columns : pipelines.values()) {
             // The latest version that has personal data comes first.
             PipelineRun by = columns.getFirst().by();
@@ -130,7 +132,8 @@ public record ProcessingRecords(
                         measures.add(
                                 "masked "
                                         + it.column()
-                                        + (it.rule().isEmpty() ? "" : " (" + it.rule() + ")")));
+                                        + (it.rule().isEmpty() ? "" : " (" + it.rule() + ")")
+                                        + (it.claimed() ? ", assumed" : "")));
         return List.copyOf(measures);
     }
 }

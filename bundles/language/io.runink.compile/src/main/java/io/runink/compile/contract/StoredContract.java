@@ -1,6 +1,7 @@
 package io.runink.compile.contract;
 
 import io.runink.api.Masking;
+import io.runink.api.contract.Action;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
@@ -42,8 +43,16 @@ public final class StoredContract {
     private static final String VALID_TO = "valid_to";
     private static final String CHANGE_KIND = "change_kind";
 
-    /** The labels that apply to rows wherever they are read. */
-    private static final List<String> GOVERNING = List.of("legal-hold", "retention");
+    /** The labels that apply to rows wherever they are read, in the spellings of all formats. */
+    private static final List<String> GOVERNING =
+            List.of(
+                    "legal-hold",
+                    "legalHold",
+                    "retention",
+                    "purpose",
+                    "lawful-basis",
+                    "lawfulBasis",
+                    "transfers");
 
     /** How the rows that a reader receives relate to those of one run of the writer. */
     public enum Extent {
@@ -99,6 +108,7 @@ public final class StoredContract {
         trace(sink, names, Map.of()).stream()
                 .filter(_ -> extent != Extent.CHANGES)
                 .filter(it -> it.category() == RuleClass.RECORD || distinct(it, key, extent))
+                .map(it -> extent == Extent.ONE_RUN || identifies(it, key) ? it : warning(it))
                 .forEach(it -> rules.putIfAbsent(it.id(), it));
         return new Contract(
                 name,
@@ -175,6 +185,24 @@ public final class StoredContract {
         return rule.kind().equals("unique")
                 && (rule.columns().equals(key)
                         || (extent == Extent.ONE_RUN && rule.name().equals("unique")));
+    }
+
+    private static boolean identifies(Rule rule, List<String> key) {
+        return List.of("required", "unique").contains(rule.kind())
+                && key.containsAll(rule.columns());
+    }
+
+    /** Earlier versions of the writer may have stored rows that violate its present rules. */
+    private static Rule warning(Rule it) {
+        return new Rule(
+                it.id(),
+                it.name(),
+                it.kind(),
+                it.category(),
+                it.columns(),
+                it.parameters(),
+                Action.WARN,
+                null);
     }
 
     private static void types(FieldPath path, DataType type, Map<String, Rule> rules) {

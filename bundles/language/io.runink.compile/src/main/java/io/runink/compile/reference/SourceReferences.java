@@ -85,6 +85,14 @@ public final class SourceReferences {
                                     "a source with 'ref' has the contract of its sink",
                                     "remove 'contract', or move it to a following"
                                             + " @step(\"select\", …)"));
+            tag.argument("query")
+                    .ifPresent(it ->
+                            problems.add(
+                                    CompileError.REFERENCE_UNUSABLE,
+                                    it.place(),
+                                    "the result of a query may lack the masks of the sink",
+                                    "remove 'query', and select the rows with a following"
+                                            + " @step(\"filter\", …)"));
             problems.take(CompilerInputs.read(() -> resolve(reference, tag)))
                     .ifPresent(it -> add(tag, it, tags));
         }
@@ -348,8 +356,14 @@ public final class SourceReferences {
                             + "', but a parameter here",
                     "rename the parameter");
         }
-        return ReferencedDataset.of(
-                        dag, (Node.Sink) dag.node(sink.name()), sink.uri(), uri, log, plugins)
+        Node.Sink node = (Node.Sink) dag.node(sink.name());
+        if (node.options().getOrDefault("formulas", List.of()).contains("escape")) {
+            return unusable(
+                    place,
+                    "formulas=\"escape\" adds apostrophes to the values in '" + uri + "'",
+                    "add a sink without that option, and refer to that one");
+        }
+        return ReferencedDataset.of(dag, node, sink.uri(), uri, log, plugins)
                 .map(Outcome::done)
                 .orElseGet(() ->
                         unusable(

@@ -1,8 +1,10 @@
 package io.runink.support.erasure;
 
+import io.runink.api.Masking;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnLayout;
 import io.runink.api.flow.DatasetKey;
@@ -61,6 +63,14 @@ public record ErasureScope(
      */
     List<Field> keys(Node node, Contract contract, String uri, Schemes schemes) {
         Set<Field> keys = new HashSet<>(columns.columns(contract));
+        // A generalized value can equal the key of another person. Such a claim counts, except for
+        // the columns that the erasure has compared.
+        AppliedMask.Stored.claimedBy(contract)
+                .forEach((column, stored) -> {
+                    if (stored.mask().method() == Masking.GENERALIZE) {
+                        keys.removeIf(it -> it.name().equals(column));
+                    }
+                });
         keys.addAll(
                 read(
                         node,

@@ -83,27 +83,30 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
     }
 
     /**
-     * Returns the sources with declared masks that no record confirms. Those that every run
-     * compares with the records are omitted: the masks of references, and those of rows that Runink
-     * has written.
+     * Returns the columns with claimed masks that no record confirms, by source. Those for which a
+     * run is refused are omitted: contradicted masks, and references to unwritten columns.
      */
-    private static Set<String> unconfirmed(
+    private static Map<String, Set<String>> unconfirmed(
             ServiceContext context, Dag dag, BoundDatasets datasets, Schemes schemes) {
         if (dag.contracts().stream().allMatch(it -> AppliedMask.Stored.claimedBy(it).isEmpty())) {
-            return Set.of();
+            return Map.of();
         }
         // This also imports the runs of earlier releases, whose records planning needs.
         DatasetRecords records = StoredDatasets.read(context);
         boolean enforced = DatasetRecords.of(context.platformBarn().image()).imported();
         return dag.nodes(Node.Source.class)
-                .filter(it ->
-                        !dag.contract(it.contract()).referenced()
-                                && !datasets.pattern(it).isEmpty())
+                .filter(it -> !datasets.pattern(it).isEmpty())
                 .flatMap(it ->
                         ClaimedMask.of(dag, it, datasets.pattern(it), records, schemes).stream())
-                .filter(it -> !it.confirmed() && (it.contradictions().isEmpty() || !enforced))
-                .map(it -> it.source().name())
-                .collect(Collectors.toSet());
+                .filter(it -> !it.confirmed())
+                .filter(it ->
+                        dag.contract(it.source().contract()).referenced()
+                                ? it.written() && it.contradictions().isEmpty()
+                                : it.contradictions().isEmpty() || !enforced)
+                .collect(
+                        Collectors.groupingBy(
+                                it -> it.source().name(),
+                                Collectors.mapping(ClaimedMask::column, Collectors.toSet())));
     }
 
     /**
@@ -122,17 +125,15 @@ record PipelineLabels(ColumnLabels columns, List<Contract> records, List<String>
                                         .add(it.field().name()));
             }
         }
-        return claimed.entrySet().stream()
-                .map(it ->
-                        ServiceError.MASK_UNCONFIRMED.problem(
-                                ("source '%s' may have unmasked values in '%s': no record"
-                                                        + " confirms the masks that")
-                                                .formatted(
-                                                        it.getKey(),
-                                                        String.join("', '", it.getValue()))
-                                        + " its contract states",
-                                "check that the dataset's writer applies them"))
-                .toList();
+        return claimed.entrySet().stream().map(it -> warning(it.getKey(), it.getValue())).toList();
+    }
+
+    private static Problem warning(String source, Set<String> columns) {
+        return ServiceError.MASK_UNCONFIRMED.problem(
+                "source '%s' may have unmasked values in '%s':"
+                                .formatted(source, String.join("', '", columns))
+                        + " no record confirms the masks that its contract states",
+                "check that the dataset's writer applies them");
     }
 
     private static List<String> place(DatasetLabel it) {
