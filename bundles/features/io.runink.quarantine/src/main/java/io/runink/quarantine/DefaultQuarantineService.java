@@ -57,15 +57,19 @@ import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.support.home.FileKind;
 import io.runink.support.run.KeyTracking;
 import io.runink.support.run.QueueExpiry;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the run among those that the caller may read, and delegates. */
 @Component(
@@ -77,6 +81,8 @@ import org.osgi.service.component.annotations.Reference;
         })
 public final class DefaultQuarantineService
         implements QuarantineService, KeyTracking, QueueExpiry, ForwardingService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultQuarantineService.class);
 
     private final Services services;
     private final QueueStorage storage;
@@ -167,10 +173,7 @@ public final class DefaultQuarantineService
                 || names.stream().noneMatch(it -> it.endsWith(".jsonl"))) {
             return;
         }
-        counter(platform, new SummaryQuery(null, "", "", "", "", false))
-                .openRows(it ->
-                        names.contains(it.run() + ".jsonl") && BucketQueues.directory(it).isEmpty())
-                .stream()
+        openRows(platform, names)
                 .filter(it -> it.rows() > 0)
                 .forEach(open ->
                         new DatasetChangeLog(context)
@@ -185,6 +188,25 @@ public final class DefaultQuarantineService
                                                                         || open.step().equals(it),
                                                         Set.of()),
                                         DatasetChange.Cause.LOST_CHANGE));
+    }
+
+    /** A queue that cannot be read must not keep itself or others beyond their retention. */
+    private Stream<OpenRows> openRows(Caller platform, Set<String> files) {
+        try {
+            return counter(platform, new SummaryQuery(null, "", "", "", "", false))
+                    .openRows(it ->
+                            files.contains(it.run() + ".jsonl")
+                                    && BucketQueues.directory(it).isEmpty())
+                    .stream();
+        } catch (RuninkException | UncheckedIOException e) {
+            if (files.size() > 1) {
+                return files.stream()
+                        .filter(it -> it.endsWith(".jsonl"))
+                        .flatMap(it -> openRows(platform, Set.of(it)));
+            }
+            LOG.warn("{} expires, and may have open rows: {}", files, e.getMessage());
+            return Stream.empty();
+        }
     }
 
     private ReplayPlan plan(ServiceContext context, RepairRequest request) {

@@ -125,7 +125,8 @@ public record DatasetRecord(
         List<DatasetChange> others = new ArrayList<>();
         DatasetChange added = change;
         for (DatasetChange it : changes) {
-            if (it.cause() != change.cause()) {
+            // An erasure that has found nothing must not move the time of one that has.
+            if (it.cause() != change.cause() || it.periods().none() != change.periods().none()) {
                 others.add(it);
             } else if (it.reference().equals(change.reference())
                     && it.periods().equals(change.periods())) {
@@ -137,12 +138,48 @@ public record DatasetRecord(
         same.add(added);
         same.sort(Comparator.comparing(DatasetChange::until));
         if (change.cause().inHistory()) {
-            same = List.of(same.getLast());
+            DatasetChange latest =
+                    same.reversed().stream()
+                            .filter(it -> it.owner().equals(change.owner()))
+                            .findFirst()
+                            .orElseThrow();
+            same.removeIf(it -> it.owner().equals(latest.owner()) && !it.equals(latest));
+            if (same.size() > CHANGES_MAX) {
+                same.removeFirst();
+            }
         } else if (same.size() > CHANGES_MAX) {
-            DatasetChange oldest = same.removeFirst();
-            same.set(0, same.getFirst().including(oldest));
+            combineTwo(same);
         }
         others.addAll(same);
         return new DatasetRecord(dataset, layers, readers, others, replaced);
+    }
+
+    /** Combines the oldest changes of one owner, or else the oldest of all. */
+    private static void combineTwo(List<DatasetChange> all) {
+        for (int later = 1; later < all.size(); later++) {
+            for (int earlier = 0; earlier < later; earlier++) {
+                if (all.get(earlier).owner().equals(all.get(later).owner())) {
+                    all.set(later, all.get(later).including(all.get(earlier)));
+                    all.remove(earlier);
+                    return;
+                }
+            }
+        }
+        DatasetChange oldest = all.removeFirst();
+        all.set(0, all.getFirst().including(oldest));
+    }
+
+    /** Returns when an owner last lost a change in some periods, unless it has reread since. */
+    public Optional<Instant> lost(String owner, Periods periods) {
+        return changes.reversed().stream()
+                .filter(it -> it.owner().isEmpty() || it.owner().equals(owner))
+                .filter(it ->
+                        it.cause() == Cause.REREAD
+                                || (it.cause() == Cause.LOST_CHANGE
+                                        && it.periods().overlaps(periods)))
+                // A reread can lose changes too, and then ends at the same time.
+                .max(Comparator.comparing(DatasetChange::until).thenComparing(DatasetChange::cause))
+                .filter(it -> it.cause() == Cause.LOST_CHANGE)
+                .map(DatasetChange::until);
     }
 }

@@ -55,6 +55,7 @@ public final class DatasetRecords {
     final NavigableMap<String, DatasetRecord> edited = new TreeMap<>();
 
     final Map<String, Content> addedContents = new HashMap<>();
+    final Map<String, String> addedSecrets = new HashMap<>();
 
     private DatasetRecords(BarnImage image) {
         this.stored = image.governance().datasets();
@@ -74,6 +75,16 @@ public final class DatasetRecords {
     /** Returns since when runs record their datasets; empty if they do not yet. */
     public Optional<Instant> since() {
         return text(SINCE).map(Instant::parse);
+    }
+
+    /** Returns the fingerprint of a secret before its first recorded change; empty for none. */
+    public String originalSecret(String herd, String name) {
+        String key = secretKey(herd, name);
+ return text(key).orElse(addedSecrets.getOrDefault(key, ""));
+    }
+
+    static String secretKey(String herd, String name) {
+        return "secret/" + herd + "/" + name;
     }
 
     Optional<String> text(String key) {

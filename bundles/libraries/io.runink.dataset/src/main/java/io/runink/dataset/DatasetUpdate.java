@@ -35,8 +35,18 @@ public sealed interface DatasetUpdate {
      * the change, and again afterward, so that a run in between does not count as later.
      */
     record Change(
-            List<Dataset> datasets, Periods periods, DatasetChange.Cause cause, String reference)
+            List<Dataset> datasets,
+            Periods periods,
+            DatasetChange.Cause cause,
+            String reference,
+            String owner)
             implements DatasetUpdate {}
+
+    /**
+     * Records the fingerprint of a secret before it is replaced or removed. The first one is that
+     * of the rows from before the home had records.
+     */
+    record Secret(String herd, String name, String fingerprint) implements DatasetUpdate {}
 
     /** Adds layers, readers and changes from before the home had records. Idempotent. */
     record Import(List<DatasetRecord> records) implements DatasetUpdate {}

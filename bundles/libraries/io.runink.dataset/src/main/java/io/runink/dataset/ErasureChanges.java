@@ -26,9 +26,19 @@ public final class ErasureChanges {
     /** Returns the time before which a record no longer distinguishes erasures; else the epoch. */
     public static Instant combinedUntil(DatasetRecord record) {
         List<DatasetChange> all =
-                record.changes().stream().filter(it -> it.cause() == Cause.ERASURE).toList();
+                record.changes().stream()
+                        .filter(it -> it.cause() == Cause.ERASURE && it.periods().none())
+                        .toList();
         return all.size() < DatasetRecord.CHANGES_MAX
                 ? Instant.EPOCH
-                : all.get(1).until().plusNanos(1);
+                : all.getFirst().until().plusNanos(1);
+    }
+
+    /** Returns the periods of a dataset in which an erasure has found the person. */
+    public static List<Periods> periods(DatasetRecord record, String erasure) {
+        return record.changes().stream()
+                .filter(it -> affects(it) && it.reference().equals(erasure))
+                .map(DatasetChange::periods)
+                .toList();
     }
 }

@@ -40,7 +40,8 @@ public final class RecordEditor {
     /** Returns the entries that the Barn must store. */
     public SortedMap<String, String> entries() {
         SortedMap<String, String> all = new TreeMap<>(texts);
-        records.edited.forEach((key, it) -> all.put(key, Json.text(it)));
+        all.putAll(records.addedSecrets);
+ records.edited.forEach((key, it) -> all.put(key, Json.text(it)));
         records.addedContents.forEach(
                 (digest, it) -> all.put(DatasetRecords.CONTENT + digest, Json.text(it)));
         all.entrySet().removeIf(it -> records.text(it.getKey()).equals(Optional.of(it.getValue())));
@@ -178,7 +179,31 @@ public final class RecordEditor {
 
     /** Logs a change outside runs. */
     public void change(Dataset dataset, DatasetChange change) {
-        records.put(records.find(dataset.id()).orElse(DatasetRecord.of(dataset)).with(change));
+        DatasetRecord record =
+                records.find(dataset.id()).orElse(DatasetRecord.of(dataset)).with(change);
+        records.put(
+                change.cause() == DatasetChange.Cause.ACCEPTANCE ? withoutRemoved(record) : record);
+    }
+
+    /** Only the earlier versions of a table can still have the rows that a user has removed. */
+    private DatasetRecord withoutRemoved(DatasetRecord record) {
+        List<Layer> layers = new ArrayList<>();
+        DatasetRecord result = record;
+        for (Layer it : record.layers()) {
+            if (WeakLayer.removed(record, it) && !shared(record)) {
+                result = archived(result, it);
+            } else {
+                layers.add(it);
+            }
+        }
+        return result.withLayers(layers);
+    }
+
+    /** Records the fingerprint of a secret, unless an earlier one is known. */
+    public void secret(DatasetUpdate.Secret secret) {
+        if (records.originalSecret(secret.herd(), secret.name()).isEmpty()) {
+            records.addedSecrets.put(DatasetRecords.secretKey(secret.herd(), secret.name()), secret.fingerprint());
+        }
     }
 
     /** Adds what another record knows about earlier runs. */

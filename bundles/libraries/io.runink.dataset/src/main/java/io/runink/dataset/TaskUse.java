@@ -84,7 +84,7 @@ public final class TaskUse {
         return all;
     }
 
-    /** A declaration does not say whether the task has removed the earlier rows. */
+    /** Only a script can show that the task has removed the earlier rows. */
     private DatasetWrite declared(String uri, Dataset dataset, boolean finished) {
         return new DatasetWrite(
                 dataset,
@@ -94,7 +94,9 @@ public final class TaskUse {
                 scenario(),
                 task.node(),
                 inputs(),
-                finished ? Rewrite.KEYS : Rewrite.NONE);
+                !finished
+                        ? Rewrite.NONE
+                        : DeletingWrites.empties(task, uri) ? Rewrite.ALL : Rewrite.KEYS);
     }
 
     private DatasetWrite reported(TaskPart part, Dataset dataset) {

@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +19,17 @@ import org.jspecify.annotations.Nullable;
  * @param weaker the columns with a weaker mask
  * @param rekeyed the other columns that were masked with another secret
  * @param acceptance the latest by which a user has accepted these rows; null for none
+ * @param imprecise whether the weaker masks differ only in precision, so that they may show less
  */
 public record WeakLayer(
         Layer layer,
         List<Content.Column> weaker,
         List<Content.Column> rekeyed,
-        @Nullable DatasetChange acceptance) {
+        @Nullable DatasetChange acceptance,
+        boolean imprecise) {
+
+    private static final Pattern COLUMNS =
+            Pattern.compile(" in columns? '.*?'(, '.*?')*(?=$|,| \\()");
 
     private static final String REBUILT = "rebuilt";
     private static final String KEPT = "kept";
@@ -40,6 +48,8 @@ public record WeakLayer(
             }
             Content stored = records.content(layer.content());
             List<Content.Column> weaker = stored.weakerThan(wanted);
+            BiPredicate<Form.Mask, Form.Mask> secrets =
+                    (old, now) -> otherSecret(old, now, layer, record, records);
             List<Content.Column> rekeyed =
                     wanted.columns().stream()
                             .flatMap(now ->
@@ -47,42 +57,69 @@ public record WeakLayer(
                                             .column(now.name())
                                             .filter(it ->
                                                     !weaker.contains(it)
-                                                            && rekeyed(it, now, layer, record))
+                                                            && rekeyed(it, now, secrets))
                                             .stream())
                             .toList();
             if (!weaker.isEmpty() || !rekeyed.isEmpty()) {
                 found.add(
                         new WeakLayer(
-                                layer, weaker, rekeyed, acceptance(record, layer).orElse(null)));
+                                layer,
+                                weaker,
+                                rekeyed,
+                                acceptance(record, layer).orElse(null),
+                                weaker.stream().allMatch(it -> imprecise(it, wanted))));
             }
         }
         return found;
     }
 
     private static boolean rekeyed(
-            Content.Column stored, Content.Column wanted, Layer layer, DatasetRecord record) {
+            Content.Column stored,
+            Content.Column wanted,
+            BiPredicate<Form.Mask, Form.Mask> differ) {
         return stored.forms().stream()
-                .anyMatch(old ->
-                        wanted.forms().stream().allMatch(now -> rekeyed(old, now, layer, record)));
+                .anyMatch(
+                        old -> wanted.forms().stream().allMatch(now -> rekeyed(old, now, differ)));
     }
 
-    private static boolean rekeyed(Form stored, Form wanted, Layer layer, DatasetRecord record) {
-        for (int i = 0; i < Math.min(stored.masks().size(), wanted.masks().size()); i++) {
-            Form.Mask old = stored.masks().get(i);
-            Form.Mask now = wanted.masks().get(i);
-            if (old.key().isEmpty() || now.key().isEmpty()) {
-                continue;
-            }
-            boolean known = !old.secret().isEmpty() && !now.secret().isEmpty();
-            if (known
-                    ? !old.secret().equals(now.secret())
-                    : !old.key().equals(now.key())
-                            || after(layer, record, Cause.REPLACED_SECRET)
-                                    .anyMatch(it -> it.reference().equals(old.key()))) {
-                return true;
-            }
+    private static boolean rekeyed(
+            Form stored, Form wanted, BiPredicate<Form.Mask, Form.Mask> differ) {
+        return IntStream.range(0, Math.min(stored.masks().size(), wanted.masks().size()))
+                .anyMatch(it -> differ.test(stored.masks().get(it), wanted.masks().get(it)));
+    }
+
+    private static boolean otherSecret(
+            Form.Mask old,
+            Form.Mask now,
+            Layer layer,
+            DatasetRecord record,
+            DatasetRecords records) {
+        if (old.key().isEmpty() || now.key().isEmpty()) {
+            return false;
         }
-        return false;
+        // Only imported rows and their copies lack a fingerprint.
+        String stored =
+                old.secret().isEmpty()
+                        ? records.originalSecret(record.id().herd(), old.key())
+                        : old.secret();
+        if (!stored.isEmpty() && !now.secret().isEmpty()) {
+            return !stored.equals(now.secret());
+        }
+        // The log cannot tell whether a replacement was undone, so it is the last resort.
+        return !old.key().equals(now.key())
+                || (!old.secret().isEmpty()
+                        && after(layer, record, Cause.REPLACED_SECRET)
+                                .anyMatch(it -> it.reference().equals(old.key())));
+    }
+
+    private static boolean imprecise(Content.Column stored, Content wanted) {
+        return Stream.concat(
+                                stored.forms().stream(),
+                                wanted.column(stored.name()).orElseThrow().forms().stream())
+                        .map(it -> it.strongest().map(Form.Mask::method))
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     private static Stream<DatasetChange> after(Layer layer, DatasetRecord record, Cause cause) {
@@ -119,15 +156,30 @@ public record WeakLayer(
      * Returns whether a user has confirmed, after all rows were read again, that a layer is gone.
      */
     public static boolean removed(DatasetRecord record, Layer layer) {
-        return acceptance(record, layer)
-                .filter(it -> it.reference().startsWith(REBUILT))
-                .isPresent();
+        return acceptance(record, layer).filter(WeakLayer::removes).isPresent();
+    }
+
+    /** Returns whether a change is an acceptance by which layers have left their record. */
+    public static boolean removes(DatasetChange change) {
+        return change.cause() == Cause.ACCEPTANCE && change.reference().startsWith(REBUILT);
+    }
+
+    /** Returns those of its rows that are outside some periods, if it has any. */
+    public Optional<WeakLayer> outside(Periods periods) {
+        return Optional.of(layer.periods().minus(periods))
+                .filter(it -> !it.none())
+                .map(it -> new WeakLayer(layer.in(it), weaker, rekeyed, acceptance, imprecise));
+    }
+
+    /** Removes the names of columns from a text that contains a {@link #problem}. */
+    public static String withoutColumns(String text) {
+        return COLUMNS.matcher(text).replaceAll("");
     }
 
     /** Returns a predicate such as "have a weaker mask in column 'email'". */
     public String problem() {
         return Stream.of(
-                        clause("a weaker mask", weaker),
+                        clause(imprecise ? "another precision" : "a weaker mask", weaker),
                         clause("the mask of another secret", rekeyed))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", and ", "have ", ""));

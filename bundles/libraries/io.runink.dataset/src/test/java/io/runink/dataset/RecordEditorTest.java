@@ -244,6 +244,77 @@ final class RecordEditorTest {
     }
 
     @Test
+    void erasuresThatFindNothingDoNotMoveAnEarlierOne() {
+        DatasetChange real = new DatasetChange(Cause.ERASURE, Periods.ALL, now, now, "real");
+        editor.change(TABLE, real);
+        for (int i = 0; i < 2 * DatasetRecord.CHANGES_MAX; i++) {
+            now = now.plusSeconds(1);
+            editor.change(TABLE, new DatasetChange(Cause.ERASURE, Periods.NONE, now, now, "e" + i));
+        }
+
+        assertThat(record().changes()).filteredOn(ErasureChanges::affects).containsExactly(real);
+        assertThat(ErasureChanges.periods(record(), "real")).containsExactly(Periods.ALL);
+        assertThat(ErasureChanges.periods(record(), "e30")).isEmpty();
+        assertThat(ErasureChanges.combinedUntil(record())).isBetween(real.until(), now);
+    }
+
+    @Test
+    void aRereadEndsOnlyTheEarlierLossesOfItsOwner() {
+        for (String owner : List.of("east", "west")) {
+            editor.change(TABLE, new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, now, now, "r1", owner));
+        }
+        Instant later = now.plusSeconds(1);
+        editor.change(TABLE, new DatasetChange(Cause.REREAD, Periods.NONE, later, later, "r2", "east"));
+        assertThat(record().lost("east", Periods.ALL)).isEmpty();
+        assertThat(record().lost("west", Periods.ALL)).contains(now);
+
+        editor.change(TABLE, new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, later, later, "r2", "east"));
+        assertThat(record().lost("east", Periods.ALL)).contains(later);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anAcceptanceRemovesLayersOnlyAfterARebuild(boolean rebuilt) {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
+        complete(begin(TABLE, content("k", "email"), "", "", Rewrite.KEYS));
+        now = now.plusSeconds(1);
+        WeakLayer weak = new WeakLayer(record().layers().getFirst(), List.of(), List.of(), null, false);
+
+        editor.change(TABLE, new DatasetChange(Cause.ACCEPTANCE, Periods.ALL, now, now, WeakLayer.reference(List.of(weak), rebuilt)));
+
+        assertThat(forms("email", "").contains("")).isEqualTo(!rebuilt);
+        assertThat(record().inAnyVersion().layers()).hasSize(2);
+    }
+
+    private static Content masked(Masking method, String precision, String secret) {
+        Form form = new Form(List.of(new Form.Mask(method, precision.isEmpty() ? "k" : "", precision, secret)));
+        return new Content(Content.Kind.LISTED, List.of(new Column("email", "string", Personal.YES, false, "", List.of(form), List.of())), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first, false", "second, true", "'', false"})
+    void importedRowsHaveTheSecretFromBeforeItsFirstChange(String current, boolean weak) {
+        // The secret changes before the import, and then once more.
+        editor.secret(new DatasetUpdate.Secret("shop", "k", "first"));
+        editor.secret(new DatasetUpdate.Secret("shop", "k", "second"));
+        complete(begin(TABLE, content("k", "email"), "", "", Rewrite.NONE));
+        Instant later = now.plusSeconds(1);
+        editor.change(TABLE, new DatasetChange(Cause.REPLACED_SECRET, Periods.ALL, later, later, "k"));
+
+        assertThat(WeakLayer.of(editor.records(), record(), masked(Masking.PSEUDONYM, "", current))).hasSize(weak ? 1 : 0);
+    }
+
+    @Test
+    void anotherPrecisionIsNotCalledWeaker() {
+        complete(begin(TABLE, masked(Masking.GENERALIZE, "year", ""), "", "", Rewrite.NONE));
+
+        String problem = WeakLayer.of(editor.records(), record(), masked(Masking.GENERALIZE, "month", "")).getFirst().problem();
+
+        assertThat(problem).isEqualTo("have another precision in column 'email'");
+        assertThat(WeakLayer.withoutColumns(problem + ", and x in columns 'a', 'b' (advice)")).isEqualTo("have another precision, and x (advice)");
+    }
+
+    @Test
     void anImportCanBeRepeated() {
         complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
         editor.change(TABLE, new DatasetChange(Cause.ERASURE, Periods.ALL, now, now, "e"));

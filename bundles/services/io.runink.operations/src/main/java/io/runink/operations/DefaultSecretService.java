@@ -4,11 +4,13 @@ import io.runink.api.access.Action;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnCommand.PutSecret;
+import io.runink.api.error.RuninkException;
 import io.runink.api.secret.SecretProvider;
 import io.runink.api.secret.SecretStore;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.Form;
 import io.runink.dataset.Periods;
 import io.runink.service.Caller;
@@ -30,7 +32,6 @@ import io.runink.servicekit.forward.ForwardedCall;
 import io.runink.servicekit.forward.Forwarder;
 import io.runink.servicekit.forward.ForwardingService;
 import io.runink.servicekit.history.DatasetChangeLog;
-import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.contract.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -40,10 +41,14 @@ import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores secrets in the Barn, which authorizes the changes and filters the reads. */
 @Component(service = {SecretService.class, ForwardingService.class})
 public final class DefaultSecretService implements SecretService, ForwardingService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultSecretService.class);
 
     private static final ForwardedCall<Detokenize, DetokenizedValues> DETOKENIZE =
             new ForwardedCall<>("detokenize", Detokenize.class, DetokenizedValues.class);
@@ -64,31 +69,59 @@ public final class DefaultSecretService implements SecretService, ForwardingServ
     @Override
     public SecretSummary put(Caller caller, PutSecret request) {
         String herd = herd(caller, request.herd());
-        recordChange(caller, herd, request.name(), request.value());
-        return new SecretSummary(
+        String next =
+                Form.Mask.fingerprint(
+                        new ServiceContext(services, caller).platformBarn().id(), request.value());
+        return change(
+                caller,
                 herd,
                 request.name(),
-                store.get().put(caller.who(), herd, request.name(), request.value()));
+                next,
+                () ->
+                        new SecretSummary(
+                                herd,
+                                request.name(),
+                                store.get()
+                                        .put(caller.who(), herd, request.name(), request.value())));
     }
 
     /**
-     * Logs the end of a secret in the datasets that it has masked. A worker cannot open the secret
-     * and logs nothing; the fingerprints of the rows still show the change.
+     * Replaces or removes a secret, and logs that in the datasets that it has masked. A worker
+     * cannot open the secret and logs nothing; the fingerprints of the rows still show the change.
+     *
+     * @param next the fingerprint of its new value; empty for none
      */
-    private void recordChange(Caller caller, String herd, String name, byte[] next) {
+    private <T> T change(Caller caller, String herd, String name, String next, Supplier<T> effect) {
         ServiceContext context = new ServiceContext(services, caller);
         Barn barn = context.platformBarn();
-        if (!barn.recordsDatasets()
-                || !barn.image().governance().vault(herd).secrets().containsKey(name)
-                || !context.may(Action.SECRET_WRITE, herd)) {
-            return;
+        String old =
+                barn.recordsDatasets()
+                                && barn.image().governance().vault(herd).secrets().containsKey(name)
+                                && context.may(Action.SECRET_WRITE, herd)
+                        ? new DatasetChangeLog(context).fingerprint(provider.get(), herd, name)
+                        : "";
+        if (old.isEmpty() || old.equals(next)) {
+            return effect.get();
         }
+        // This holds even if the change is refused, and it does not wait for the import.
+        quietly(() -> barn.submit(new DatasetUpdate.Secret(herd, name, old).command()));
+        T result = effect.get();
+        quietly(() -> recordChange(context, herd, name));
+        return result;
+    }
+
+    /** The records must not prevent an urgent replacement. */
+    private static void quietly(Runnable recording) {
+        try {
+            recording.run();
+        } catch (RuninkException e) {
+            LOG.warn("the dataset records lack the change of a secret: {}", e.getMessage());
+        }
+    }
+
+    private static void recordChange(ServiceContext context, String herd, String name) {
         DatasetChangeLog log = new DatasetChangeLog(context);
-        String old = log.fingerprint(provider.get(), herd, name);
-        if (old.isEmpty() || old.equals(Form.Mask.fingerprint(barn.id(), next))) {
-            return;
-        }
-        DatasetRecords records = StoredDatasets.read(context);
+        DatasetRecords records = DatasetRecords.of(context.platformBarn().image());
         log.record(
                 records.in(herd)
                         .filter(it ->
@@ -132,8 +165,17 @@ public final class DefaultSecretService implements SecretService, ForwardingServ
     @Override
     public RemovedSecret remove(Caller caller, SecretName request) {
         String herd = herd(caller, request.herd());
-        recordChange(caller, herd, request.name(), new byte[0]);
-        barn(caller).submit(new BarnCommand.RemoveSecret(herd, request.name()));
+        long _ =
+                change(
+                        caller,
+                        herd,
+                        request.name(),
+                        "",
+                        () ->
+                                barn(caller)
+                                        .submit(
+                                                new BarnCommand.RemoveSecret(
+                                                        herd, request.name())));
         return new RemovedSecret(herd, request.name());
     }
 

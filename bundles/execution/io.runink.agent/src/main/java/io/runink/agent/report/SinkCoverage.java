@@ -3,18 +3,16 @@ package io.runink.agent.report;
 import io.runink.agent.error.AgentError;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.ParameterBinding;
 import io.runink.api.dag.RemoteUri;
-import io.runink.api.dag.TaskNode;
 import io.runink.api.error.Problem;
 import io.runink.api.plan.Assignment;
 import io.runink.api.plugin.IncrementalFlow;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
-import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.Schemes;
 import io.runink.api.table.SinkColumns;
 import io.runink.api.table.Tables;
+import io.runink.dataset.DeletingWrites;
 import io.runink.spi.change.LogBookmark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Decides which sinks receive their complete dataset. When in doubt, a sink does not, and deletes
@@ -59,7 +56,7 @@ public record SinkCoverage(Set<String> complete, List<Problem> warnings) {
             Map<String, LogBookmark> logs,
             Schemes schemes) {
         List<Node.Sink> sinks = compiled.nodes(Node.Sink.class).filter(Tables::counted).toList();
-        String values = ParameterBinding.used(compiled, Bindings.of(run).parameters());
+
         SinkColumns columns = new SinkColumns(compiled);
         Set<String> complete = new TreeSet<>();
         Map<String, List<String>> partial = new LinkedHashMap<>();
@@ -76,15 +73,14 @@ public record SinkCoverage(Set<String> complete, List<Problem> warnings) {
                 continue;
             }
             Optional<String> reason =
-                    ofRun(run, sink, values)
+                    replay(run)
                             .or(() ->
-                                    Optional.of("the source is incremental")
-                                            .filter(_ -> incremental.contains(sink.name())))
-                            .or(() ->
-                                    columns.rejectedKeys(sink).keySet().stream()
-                                            .flatMap(it ->
-                                                    ofSource(compiled.node(it), schemes).stream())
-                                            .findFirst());
+                                    DeletingWrites.partial(
+                                            compiled,
+                                            sink,
+                                            Bindings.of(run),
+                                            incremental,
+                                            schemes));
             if (reason.isEmpty()) {
                 complete.add(sink.name());
             } else if (Tables.followsDeletes(sink)
@@ -114,33 +110,10 @@ public record SinkCoverage(Set<String> complete, List<Problem> warnings) {
 
     /** Returns the reason why other runs of the scenario may write other rows to a sink's table. */
     public static Optional<String> shared(Assignment run, Dag compiled, Node.Sink sink) {
-        return ofRun(run, sink, ParameterBinding.used(compiled, Bindings.of(run).parameters()));
+        return replay(run).or(() -> DeletingWrites.shared(compiled, sink, Bindings.of(run)));
     }
 
-    private static Optional<String> ofRun(Assignment run, Node.Sink sink, String values) {
-        if (run.replay() != null) {
-            return Optional.of("the run is a replay");
-        }
-        if (!run.partition().isEmpty()) {
-            return Optional.of("the run reads one partition");
-        }
-        // A URI from --output takes no parameters, so it is the same for all values.
-        String uri = Bindings.of(run).replaced().getOrDefault(sink.name(), sink.uri());
-        // Runs with different values would delete each other's rows from the same table.
-        return Stream.of(values.split(", ", -1))
-                .map(it -> it.replaceFirst("=.*", ""))
-                .filter(it -> !it.isEmpty() && !uri.contains("{" + it + "}"))
-                .findFirst()
-                .map(it -> "the scenario uses parameter '" + it + "', but the sink's URI does not");
-    }
-
-    private static Optional<String> ofSource(Node node, Schemes schemes) {
-        if (TaskNode.of(node).isPresent()) {
-            return Optional.of("the rows are the result of a task");
-        }
-        // A topic has a retention period, so even its first read may lack keys.
-        return node instanceof Node.Source source && schemes.of(source.uri()).is(DatasetKind.TOPIC)
-                ? Optional.of("the source is a topic")
-                : Optional.empty();
+    private static Optional<String> replay(Assignment run) {
+        return Optional.of("the run is a replay").filter(_ -> run.replay() != null);
     }
 }

@@ -216,9 +216,14 @@ public final class Suppressions {
                                     .toList();
                     lifted.forEach(it -> log().save(it.lifting(approved)));
                     Set<String> ids = lifted.stream().map(Erasure::id).collect(Collectors.toSet());
-                    ErasedDatasets.lifted(context, erasure.herd(), id);
-                    change(erasure.herd(), keys -> keys.only(it -> !ids.contains(it)));
-                    ErasedDatasets.lifted(context, erasure.herd(), id);
+                    ErasedDatasets.lift(
+                            context,
+                            erasure.herd(),
+                            id,
+                            () ->
+                                    change(
+                                            erasure.herd(),
+                                            keys -> keys.only(it -> !ids.contains(it))));
                 });
     }
 

@@ -1,7 +1,9 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.barn.Barn;
 import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
+import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
@@ -11,6 +13,7 @@ import io.runink.dataset.DatasetChange.Cause;
 import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.ErasureChanges;
 import io.runink.dataset.Periods;
 import io.runink.dataset.PipelineUse;
 import io.runink.servicekit.context.ServiceContext;
@@ -25,12 +28,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records what one erasure does to datasets, so that their readers become outdated. {@link
  * ErasureChanges} describes the changes. Not thread-safe.
  */
 public final class ErasedDatasets {
+    private static final Logger LOG = LoggerFactory.getLogger(ErasedDatasets.class);
+
     private record End(
             PipelineRun by, Node node, Dataset dataset, DatasetName name, Schemes schemes) {}
 
@@ -48,6 +55,14 @@ public final class ErasedDatasets {
         this.all = all;
         this.erasure = erasure;
         all.readers().forEach(by -> log.pipeline(by.run()).ifPresent(it -> addEnds(by, it)));
+        // An earlier attempt may have deleted rows that this one no longer finds.
+        DatasetRecords.of(context.platformBarn().image()).in("").forEach(this::resume);
+    }
+
+    private void resume(DatasetRecord record) {
+        for (Periods periods : ErasureChanges.periods(record, erasure)) {
+            affected.computeIfAbsent(periods, _ -> new HashSet<>()).add(record.dataset());
+        }
     }
 
     private void addEnds(PipelineRun by, PipelineUse use) {
@@ -173,14 +188,23 @@ public final class ErasedDatasets {
         return Periods.ALL;
     }
 
-    /**
-     * Records that the runs of a herd load a person again from any source that has subject keys.
-     */
-    public static void lifted(ServiceContext context, String herd, String erasure) {
-        if (!context.platformBarn().recordsDatasets()) {
-            return;
+    /** Lifts a suppression, and records that in each source of the herd that has subject keys. */
+    public static void lift(ServiceContext context, String herd, String erasure, Runnable effect) {
+        Barn barn = context.platformBarn();
+        lifted(context, DatasetRecords.of(barn.image()), herd, erasure);
+        effect.run();
+        DatasetRecords records = DatasetRecords.of(barn.image());
+        try {
+            // Only now, because the import can take long, or fail on a node that lacks a file.
+            records = barn.recordsDatasets() ? StoredDatasets.read(context) : records;
+        } catch (RuninkException | IllegalStateException e) {
+            LOG.warn("the lift is not recorded for earlier runs: {}", e.getMessage());
         }
-        DatasetRecords records = StoredDatasets.read(context);
+        lifted(context, records, herd, erasure);
+    }
+
+    private static void lifted(
+            ServiceContext context, DatasetRecords records, String herd, String erasure) {
         new DatasetChangeLog(context)
                 .record(
                         records.in(herd)

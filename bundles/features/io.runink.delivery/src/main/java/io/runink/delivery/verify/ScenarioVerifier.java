@@ -163,12 +163,8 @@ public final class ScenarioVerifier {
                         .flatMap(it -> records.find(it.id()))
                         .orElse(null);
         Periods periods = Periods.of(request.partition());
-        Instant lost =
-                record == null
-                        ? null
-                        : record.latest(DatasetChange.Cause.LOST_CHANGE, periods)
-                                .map(DatasetChange::until)
-                                .orElse(null);
+        String owner = DatasetChange.owner(dag.scenario(), bindings);
+        Instant lost = record == null ? null : record.lost(owner, periods).orElse(null);
         return record != null
                 && lost != null
                 && record.latest(DatasetChange.Cause.ACCEPTANCE, periods)

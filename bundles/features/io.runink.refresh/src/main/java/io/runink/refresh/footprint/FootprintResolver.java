@@ -9,6 +9,7 @@ import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
+import io.runink.dataset.DeletingWrites;
 import io.runink.dataset.WriteEffect;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DatasetUris;
@@ -124,7 +125,7 @@ final class FootprintResolver {
                                 false,
                                 WriteEffect.UNKNOWN,
                                 List.of(),
-                                Route.UNKNOWN,
+                                DeletingWrites.empties(task, uri) ? Route.EMPTIED : Route.UNKNOWN,
                                 shape.written(bindings, task.node(), outputs.size())));
             }
         }

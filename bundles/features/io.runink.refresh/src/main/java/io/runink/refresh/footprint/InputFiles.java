@@ -23,6 +23,14 @@ public final class InputFiles {
         return DatasetUri.file(input.uri()).map(it -> DatasetFiles.of(it.path())).orElse(List.of());
     }
 
+    /** Returns whether a URI denotes local files, and this node has none of them. */
+    public static boolean absent(String uri) {
+        return DatasetUri.file(uri)
+                .filter(it -> !it.discards())
+                .filter(it -> DatasetFiles.of(it.path()).stream().noneMatch(Files::exists))
+                .isPresent();
+    }
+
     /** An input without files may have been archived, or be on another node, so it is unchanged. */
     public static boolean differ(Footprint.Input input, EndedRun run) {
         List<Path> files = of(input);

@@ -55,7 +55,7 @@ public final class PipelineShape {
         Plugins plugins = context.plugins();
         this.compiled = compiled;
         this.digest = definition.dag();
-        this.routes = Route.of(compiled, definition.dag(), plugins);
+        this.routes = Route.of(compiled, definition.dag(), definition.bindings(), plugins);
         this.bindings = definition.bindings();
         this.analysis =
                 () ->

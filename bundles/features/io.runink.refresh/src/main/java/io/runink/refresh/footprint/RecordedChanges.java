@@ -92,22 +92,16 @@ public final class RecordedChanges {
                                 .findFirst());
     }
 
-    /** Returns the layers of an output that are less protected than what its job now writes. */
+    /** Returns the layers of a dataset that are less protected than what a job now writes. */
     public List<WeakLayer> weakLayers(
             RunDefinition job, Footprint footprint, Footprint.Output output, DatasetRecord record) {
         PipelineShape shape = footprint.shape();
-        List<WeakLayer> all =
-                weak.computeIfAbsent(
-                        List.of(record.id(), output.node(), shape == null ? job.scenario() : shape),
-                        _ ->
-                                wanted(job, shape, output, record)
-                                        .map(it -> WeakLayer.of(records, record, it))
-                                        .orElse(List.of()));
-        return all.isEmpty()
-                ? all
-                : all.stream()
-                        .filter(it -> it.layer().periods().overlaps(periods(output.hours())))
-                        .toList();
+        return weak.computeIfAbsent(
+                List.of(record.id(), output.node(), shape == null ? job.scenario() : shape),
+                _ ->
+                        wanted(job, shape, output, record)
+                                .map(it -> WeakLayer.of(records, record, it))
+                                .orElse(List.of()));
     }
 
     /** Nothing predicts what a task writes, so its latest rows are the standard. */

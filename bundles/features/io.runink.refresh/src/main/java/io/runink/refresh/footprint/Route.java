@@ -5,7 +5,11 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.Program;
 import io.runink.api.dag.Reachability;
 import io.runink.api.dag.TaskNode;
+import io.runink.api.plugin.IncrementalFlow;
 import io.runink.api.plugin.Plugins;
+import io.runink.api.run.Bindings;
+import io.runink.api.table.SinkColumns;
+import io.runink.dataset.DeletingWrites;
 import io.runink.support.Sha256;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +41,10 @@ public record Route(
     public static final Route UNKNOWN =
             new Route(Set.of(), Set.of(), false, Set.of(), "", all -> all);
 
+    /** The route of a table that a task empties before it writes it. */
+    public static final Route EMPTIED =
+            new Route(Set.of(), Set.of(), true, Set.of(), "", UNKNOWN.inputs);
+
     /** Selects the inputs of an output. Outputs with the same inputs share one instance. */
     public interface Inputs {
         List<Footprint.Input> among(List<Footprint.Input> all);
@@ -58,7 +66,8 @@ public record Route(
     }
 
     /** Returns the routes of the sinks of a compiled DAG, by their names. */
-    public static Map<String, Route> of(Dag dag, String digest, Plugins plugins) {
+    public static Map<String, Route> of(
+            Dag dag, String digest, Bindings bindings, Plugins plugins) {
         Map<String, Route> routes = new HashMap<>();
         for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
             Set<String> nodes = Reachability.upstream(dag, sink.name());
@@ -72,7 +81,7 @@ public record Route(
                     new Route(
                             nodes,
                             related,
-                            mirrors(sink),
+                            mirrors(dag, sink, bindings, plugins),
                             Set.of(),
                             code(dag, digest, nodes),
                             new Sources(sources, references)));
@@ -81,9 +90,18 @@ public record Route(
     }
 
     /** A history or a flag retains the values of deleted rows. */
-    private static boolean mirrors(Node.Sink sink) {
+    private static boolean mirrors(Dag dag, Node.Sink sink, Bindings bindings, Plugins plugins) {
         return List.of("merge").equals(sink.options().get("mode"))
-                && !sink.options().containsKey("deleted");
+                && !sink.options().containsKey("deleted")
+                && (new SinkColumns(dag).changeSource(sink.name()).isPresent()
+                        || DeletingWrites.partial(
+                                        dag,
+                                        sink,
+                                        bindings,
+                                        IncrementalFlow.of(dag.nodes(), dag.edges(), plugins)
+                                                .keySet(),
+                                        plugins.schemes())
+                                .isEmpty());
     }
 
     private static Set<String> names(Stream<Node.Source> sources) {

@@ -76,14 +76,22 @@ record StateAlerts(StateSnapshot snapshot, Instant now) {
         long earlier = jobs.stream().map(it -> it.definition().partition()).distinct().count() - 1;
         Optional<MissedRows> missed = missed(last);
         String event =
-                missed.map(it -> Long.toString(it.period().until().toEpochMilli()))
+                MissedRows.event(
+                                jobs.stream()
+                                        .flatMap(it -> snapshot.state(it).missed().stream())
+                                        .toList())
+                        .map(it -> Long.toString(it.toEpochMilli()))
                         .or(() -> last.built().map(EndedRun::run))
                         .orElse(partition);
         String text =
                 kind == Notice.Kind.OUTDATED
-                        ? "scenario '%s' is outdated: %s"
+                        ? "scenario '%s' is %s: %s"
                                 .formatted(
                                         last.definition().scenario(),
+                                        missed.filter(it -> it.kind() == MissedRows.Kind.LOST)
+                                                        .isPresent()
+                                                ? "incomplete"
+                                                : "outdated",
                                         missed.map(MissedRows::reason)
                                                 .orElse(snapshot.state(last).reason()))
                         : "no run has processed partition "

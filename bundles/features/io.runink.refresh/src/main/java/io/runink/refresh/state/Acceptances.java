@@ -92,7 +92,7 @@ public record Acceptances(String herd, String name) {
                             layers.computeIfAbsent(dataset, _ -> new ArrayList<>())
                                     .addAll(branch.history.weak());
                             if (!branch.history.weak().stream()
-                                    .allMatch(it -> StoredRowRules.wasReread(job, it))) {
+                                    .allMatch(it -> StoredRowRules.wasReread(branch, it))) {
                                 kept.add(dataset);
                             }
                         });

@@ -7,6 +7,7 @@ import io.runink.refresh.footprint.Route;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -101,6 +102,26 @@ public final class Branch {
     /** Returns the URIs of its outputs. */
     public List<String> written() {
         return footprint.written();
+    }
+
+    /** Returns the end of the first run that read all rows after a time, even if it has expired. */
+    Instant rereadAfter(Instant time) {
+        Instant known = job.bookmarkUse().rereadAfter(time);
+        Period recorded = history.reread();
+        return known.equals(StateRules.OPEN) && recorded != null && !recorded.from().isBefore(time)
+                ? recorded.until()
+                : known;
+    }
+
+    /** Returns whether it is a past partition of a task that writes no dataset, such as a mail. */
+    boolean onlyHasEffects() {
+        return job.past && footprint.unsafeTask() && footprint.outputs().isEmpty();
+    }
+
+    /** Returns when its oldest rows were read, even if that run has expired. */
+    Instant firstRead() {
+        Instant first = job.firstRead();
+        return history.oldest().isBefore(first) ? history.oldest() : first;
     }
 
     /** Returns the partitions with which its inputs share a bookmark; null for none. */

@@ -4,7 +4,10 @@ import io.runink.api.deploy.Deployed;
 import io.runink.api.run.RunRecord;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.workflow.Workflow;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.InputFiles;
 import io.runink.refresh.footprint.Route;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
@@ -310,6 +313,45 @@ public final class Job {
     /** Returns whether a later partition has advanced its bookmark, so it cannot be repeated. */
     public boolean superseded() {
         return !representative().equals(this);
+    }
+
+    /**
+     * Returns why running it again would lose or duplicate rows, or fail; empty if it would not.
+     * The regular runs of a job without a partition repeat it anyway.
+     */
+    String obstacle() {
+        if (!definition.partition().isEmpty()) {
+            if (superseded()
+                    || (footprint.inputs().stream().anyMatch(Footprint.Input::onlyNewRows)
+                            && footprint.outputs().stream()
+                                    .anyMatch(it -> it.partitioned() && it.effect().replaces()))) {
+                return "its bookmark has passed them";
+            }
+            if (reported.isEmpty() && footprint.accumulates()) {
+                return "it is not safe to repeat";
+            }
+            if (past
+                    && footprint.outputs().stream()
+                            .anyMatch(it ->
+                                    it.partitioned()
+                                            && it.effect() == WriteEffect.REPLACE
+                                            && InputFiles.absent(it.uri()))) {
+                return "its output is missing";
+            }
+        }
+        return footprint.task() == null
+                        && footprint.inputs().stream()
+                                .anyMatch(it -> !it.incremental() && InputFiles.absent(it.uri()))
+                ? "its input is missing"
+                : "";
+    }
+
+    /** Returns the {@link DatasetChange#owner}s of its runs. */
+    Stream<String> owners() {
+        return regular()
+                .map(RunGroup::definition)
+                .map(it -> DatasetChange.owner(it.scenario(), it.bindings()))
+                .distinct();
     }
 
     /** Returns whether only the latest partition can read the changes of an input. */

@@ -25,6 +25,8 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
         NONE(DatasetState.CURRENT),
         /** Its own rows or those of an input are in quarantine, or a run waits for a user. */
         ROWS_MISSING(DatasetState.INCOMPLETE),
+        /** An input is outdated, and only a user can correct it. */
+        UPSTREAM_BLOCKED(DatasetState.OUTDATED),
         /** It has missed rows that only a user can correct. */
         UNCORRECTABLE(DatasetState.INCOMPLETE),
         /** Likewise, and they have weaker masks than it now applies. */
@@ -98,7 +100,10 @@ public record JobState(Cause cause, String reason, List<MissedRows> missed) {
 
     /** Returns whether the job or one that it depends on must run. */
     public boolean pending() {
-        return cause != Cause.NONE && cause != Cause.ROWS_MISSING && !needsUser();
+        return cause != Cause.NONE
+                && cause != Cause.ROWS_MISSING
+                && cause != Cause.UPSTREAM_BLOCKED
+                && !needsUser();
     }
 
     /** Returns whether only a user can correct or accept its rows. */

@@ -4,7 +4,9 @@ import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A change that affects rows behind a job's bookmark, so that its regular runs miss them or append
@@ -49,10 +51,30 @@ public record MissedRows(
 
     /** An acceptance covers all of them, so the user must see them all. */
     static String reasons(List<MissedRows> open) {
-        return open.stream()
-                .map(MissedRows::reason)
+        List<MissedRows> lost = open.stream().filter(it -> it.kind == Kind.LOST).toList();
+        return Stream.concat(
+                        open.stream().filter(it -> it.kind != Kind.LOST).map(MissedRows::reason),
+                        lost.stream()
+                                .limit(1)
+                                .map(it ->
+                                        it.reason
+                                                + (lost.stream()
+                                                                .allMatch(other ->
+                                                                        other.reason.equals(
+                                                                                it.reason))
+                                                        ? ""
+                                                        : ", like those of earlier runs")))
                 .distinct()
                 .collect(Collectors.joining(", and "));
+    }
+
+    /** Returns the time that identifies open problems. Further lost changes do not alter it. */
+    public static Optional<Instant> event(List<MissedRows> open) {
+        return open.stream()
+                .filter(it -> it.kind != Kind.LOST)
+                .map(it -> it.period.until())
+                .max(Comparator.naturalOrder())
+                .or(() -> open.stream().map(it -> it.period.from()).min(Comparator.naturalOrder()));
     }
 
     /** Returns the period in which the rows were missing from the job's outputs. */

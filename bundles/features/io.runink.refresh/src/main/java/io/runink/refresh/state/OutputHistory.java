@@ -14,7 +14,6 @@ import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
 import io.runink.service.quarantine.QuarantineService.OpenRows;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  *     it
  * @param weak its rows with weaker masks than its job now applies
  * @param kept the models of its task from which it derives and that the last run did not replace
+ * @param reread its job's latest run that ignored its bookmarks, by the record; null for none
+ * @param oldest when its oldest rows were read, if that run has expired; else {@link
+ *     StateRules#OPEN}
  */
 record OutputHistory(
         List<OpenRows> rejections,
@@ -49,7 +51,9 @@ record OutputHistory(
         Instant combinedUntil,
         boolean overtaken,
         List<WeakLayer> weak,
-        Set<Kept> kept) {
+        Set<Kept> kept,
+        @Nullable Period reread,
+        Instant oldest) {
 
     /**
      * A model that has rows from before the last run of its task.
@@ -75,28 +79,20 @@ record OutputHistory(
             Writes writes,
             RecordedChanges records,
             Map<String, Kept> kept) {
-        List<OpenRows> rejections = new ArrayList<>();
+        List<OpenRows> rejections =
+                job.rejections.stream()
+                        .filter(it -> it.route(output).passes(it.rows().step()))
+                        .map(Job.Rejection::rows)
+                        .toList();
         Instant withdrawn = RunGroup.NEVER;
-        for (Job.Rejection it : job.rejections) {
-            if (it.route(output).passes(it.rows().step())) {
-                rejections.add(it.rows());
-            }
-        }
         for (Job.Rejection it : job.corrections) {
             if (it.route(output).sharesSource(it.rows().step())) {
                 withdrawn = RunGroup.later(withdrawn, it.rows().withdrawn());
             }
         }
-        Set<Period> replays = new HashSet<>();
-        for (Job.Version version : job.versions) {
-            // A replay discards what it would write to the outputs that have its rows already.
-            if (version.runs().definition().replay()
-                    && version.footprint().counterpart(output).isPresent()) {
-                repairs(job, version, output).forEach(replays::add);
-            }
-        }
         Optional<DatasetRecord> record = records.of(job.definition(), job.footprint(), output);
-        List<DatasetChange> changes = RecordedChanges.changes(record, output.hours());
+        Period reread = record.flatMap(it -> reread(job, it)).orElse(null);
+        List<DatasetChange> changes = changes(job, output, record, reread);
         withdrawn =
                 changes.stream()
                         .filter(it -> it.cause() == DatasetChange.Cause.WITHDRAWN_CORRECTION)
@@ -111,7 +107,7 @@ record OutputHistory(
                         && writes.writtenByLatest(output.uri());
         return new OutputHistory(
                 rejections,
-                replays,
+                replays(job, output),
                 withdrawn,
                 Obsolescence.of(job, output, writes),
                 changes,
@@ -125,7 +121,63 @@ record OutputHistory(
                                 it.getKey().equals(output.uri())
                                         || output.route().models().contains(it.getKey()))
                         .map(Map.Entry::getValue)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                reread,
+                record.map(it -> oldest(job, output, it)).orElse(StateRules.OPEN));
+    }
+
+    private static Set<Period> replays(Job job, Footprint.Output output) {
+        Set<Period> replays = new HashSet<>();
+        for (Job.Version version : job.versions) {
+            // A replay discards what it would write to the outputs that have its rows already.
+            if (version.runs().definition().replay()
+                    && version.footprint().counterpart(output).isPresent()) {
+                repairs(job, version, output).forEach(replays::add);
+            }
+        }
+        return replays;
+    }
+
+    /** Omits the changes of other writers, and the withdrawals that an expired run has applied. */
+    private static List<DatasetChange> changes(
+            Job job,
+            Footprint.Output output,
+            Optional<DatasetRecord> record,
+            @Nullable Period reread) {
+        return RecordedChanges.changes(record, output.hours()).stream()
+                .filter(it -> it.owner().isEmpty() || job.owners().anyMatch(it.owner()::equals))
+                .filter(it ->
+                        it.cause() != DatasetChange.Cause.WITHDRAWN_CORRECTION
+                                || reread == null
+                                || reread.from().isBefore(it.until())
+                                || !job.bookmarkUse()
+                                        .rereadAfter(it.until())
+                                        .equals(StateRules.OPEN))
+                .toList();
+    }
+
+    private static Optional<Period> reread(Job job, DatasetRecord record) {
+        return record.changes().reversed().stream()
+                .filter(it ->
+                        it.cause() == DatasetChange.Cause.REREAD
+                                && job.owners().anyMatch(it.owner()::equals))
+                .findFirst()
+                .map(it -> new Period(it.from(), it.until()));
+    }
+
+    /** The layer of a partition also has the times of the others. */
+    private static Instant oldest(Job job, Footprint.Output output, DatasetRecord record) {
+        if (output.effect().replaces()
+                || !job.definition().partition().isEmpty()
+                || !job.reported.isEmpty()) {
+            return StateRules.OPEN;
+        }
+        return record.layers().stream()
+                .filter(it -> it.pipeline().equals(job.definition().scenario()))
+                .map(Layer::from)
+                .filter(job.firstRead()::isAfter)
+                .min(Comparator.naturalOrder())
+                .orElse(StateRules.OPEN);
     }
 
     private static List<WeakLayer> weak(
@@ -143,8 +195,7 @@ record OutputHistory(
         return records
                 .weakLayers(job.definition(), same ? newest : job.footprint(), output, record)
                 .stream()
-                // A task that has run again may or may not have replaced its table.
-                .filter(it -> !(it.layer().residual() && output.effect() == WriteEffect.UNKNOWN))
+                .flatMap(it -> own(job, output, it, writes))
                 .filter(it -> !(job.past && it.layer().periods().all()))
                 .filter(it ->
                         it.layer().pipeline().equals(job.definition().scenario())
@@ -156,6 +207,23 @@ record OutputHistory(
                                                                 .scenario()
                                                                 .equals(it.layer().pipeline())))
                 .toList();
+    }
+
+    /** The latest partition also answers for those that have no state any longer. */
+    private static Stream<WeakLayer> own(
+            Job job, Footprint.Output output, WeakLayer weak, Writes writes) {
+        Stream<WeakLayer> inside = Stream.of(weak).filter(it -> overlaps(it, output));
+        return job.past
+                        || job.built().isEmpty()
+                        || output.hours() == null
+                        || weak.layer().periods().all()
+                ? inside
+                : Stream.concat(inside, weak.outside(writes.periods(job, output)).stream());
+    }
+
+    /** Returns whether a layer has rows in the partition of an output. */
+    static boolean overlaps(WeakLayer weak, Footprint.Output output) {
+        return weak.layer().periods().overlaps(RecordedChanges.periods(output.hours()));
     }
 
     /** Returns the models that the last run of a task has not replaced, by their URIs. */
@@ -205,7 +273,9 @@ record OutputHistory(
                 RunGroup.NEVER,
                 false,
                 List.of(),
-                Set.of());
+                Set.of(),
+                null,
+                StateRules.OPEN);
     }
 
     /**

@@ -341,7 +341,7 @@ final class StateRules {
                             || gaps.of(edge).stream().anyMatch(it -> it.contains(job.read())))) {
                 Cause cause =
                         other.state() != DatasetState.INCOMPLETE
-                                ? Cause.UPSTREAM
+                                ? other.pending() ? Cause.UPSTREAM : Cause.UPSTREAM_BLOCKED
                                 : other.pending() ? Cause.UPSTREAM_MISSING : Cause.ROWS_MISSING;
                 found.add(
                         new JobState(

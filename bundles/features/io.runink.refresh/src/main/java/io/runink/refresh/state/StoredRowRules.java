@@ -24,17 +24,26 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                 all.add(lost(it));
             }
         }
-        Instant lifted = lifted();
-        if (branch.footprint.hasBookmark()
-                && job().built().isPresent()
-                && job().firstRead().isBefore(lifted)) {
-            all.add(
-                    missed(
-                            new Period(RunGroup.NEVER, lifted),
-                            LIFTED,
-                            separable(),
-                            MissedRows.Kind.PASSED));
+        Instant lifted = lastLift();
+        if (job().built().isPresent() && branch.firstRead().isBefore(lifted)) {
+            Period period = new Period(RunGroup.NEVER, lifted);
+            if (branch.footprint.hasBookmark()) {
+                all.add(missed(period, LIFTED, separable(), MissedRows.Kind.PASSED));
+            } else if (!repeatable()) {
+                all.add(
+                        new MissedRows(
+                                period,
+                                LIFTED + obstacle(),
+                                false,
+                                false,
+                                job().firstBuildAfter(lifted),
+                                job().acceptedAfter(lifted)));
+            }
         }
+        // The layers have left the record, but the readers must still receive the correction.
+        branch.history.changes().stream()
+                .filter(WeakLayer::removes)
+                .forEach(it -> all.add(removed(it.until())));
         branch.history.weak().stream()
                 .filter(it -> !rewritable(it))
                 .forEach(it -> all.add(weak(it)));
@@ -54,9 +63,34 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                                                 && job().read().isBefore(lifted())));
     }
 
-    /** Returns when a suppression in one of its inputs was last lifted. */
+    /** Returns the time of the last lift, if a run of its job is the remedy. */
     Instant lifted() {
-        return branch.history.overtaken()
+        Instant lifted = lastLift();
+        return lifted.equals(RunGroup.NEVER) || repeatable() ? lifted : RunGroup.NEVER;
+    }
+
+    private boolean repeatable() {
+        return job().obstacle().isEmpty();
+    }
+
+    private String obstacle() {
+        return " (" + job().obstacle() + ")";
+    }
+
+    private MissedRows removed(Instant at) {
+        return new MissedRows(
+                new Period(at, at),
+                "",
+                false,
+                false,
+                branch.rereadAfter(at),
+                at,
+                MissedRows.Kind.WEAK_MASK);
+    }
+
+    /** Returns when a suppression in one of its inputs was last lifted. */
+    private Instant lastLift() {
+        return branch.history.overtaken() || branch.onlyHasEffects()
                 ? RunGroup.NEVER
                 : branch.footprint.inputs().stream()
                         .flatMap(it -> graph.changes(branch, it).stream())
@@ -87,7 +121,7 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                 reason,
                 correctable,
                 false,
-                job().bookmarkUse().rereadAfter(period.until()),
+                branch.rereadAfter(period.until()),
                 job().acceptedAfter(period.until()),
                 kind);
     }
@@ -105,12 +139,18 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                 && !branch.footprint.appends()
                 && (!branch.footprint.hasBookmark()
                         || branch.footprint.outputs().stream()
-                                .allMatch(it -> it.effect().replaces()));
+                                .allMatch(it -> it.effect().replaces()))
+                && inPartition(branch, weak)
+                && repeatable();
+    }
+
+    private static boolean inPartition(Branch branch, WeakLayer weak) {
+        return branch.footprint.outputs().stream().anyMatch(it -> OutputHistory.overlaps(weak, it));
     }
 
     private MissedRows weak(WeakLayer weak) {
         Instant written = weak.layer().until();
-        boolean reread = wasReread(job(), weak);
+        boolean reread = wasReread(branch, weak);
         DatasetChange acceptance = weak.acceptance();
         return new MissedRows(
                 new Period(written, written),
@@ -118,8 +158,9 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                                 ? "rows that its last complete run did not overwrite may "
                                 : "earlier rows ")
                         + weak.problem()
-                        + advice(),
+                        + advice(weak),
                 !reread
+                        && inPartition(branch, weak)
                         && branch.footprint.hasBookmark()
                         && separable()
                         && (branch.shared() != null || job().newest.equals(job())),
@@ -130,9 +171,23 @@ record StoredRowRules(Branch branch, JobGraph graph) {
     }
 
     /** A refresh would repeat a manual run with its old code, and cannot rebuild a task's model. */
-    private String advice() {
+    private String advice(WeakLayer weak) {
+        if (!inPartition(branch, weak)) {
+            List<String> ranges = weak.layer().periods().describe();
+            return " (rebuild %s%s with 'runi %s')"
+                    .formatted(
+                            ranges.getFirst(),
+                            ranges.size() > 1 ? " and later partitions" : "",
+                            job().deployed().isPresent() ? "backfill --again" : "run --partition");
+        }
         if (!job().reported.isEmpty()) {
             return " (rebuild the model completely)";
+        }
+        if (!branch.footprint.hasBookmark()
+                && !weak.layer().residual()
+                && !branch.footprint.appends()
+                && !repeatable()) {
+            return obstacle();
         }
         return job().newest.equals(job())
                         || branch.footprint.outputs().stream()
@@ -143,9 +198,11 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                         + ")";
     }
 
-    /** Returns whether a job has read all rows again since it wrote a layer. */
-    static boolean wasReread(Job job, WeakLayer weak) {
+    /** Returns whether a branch has read all rows again since it wrote a layer. */
+    static boolean wasReread(Branch branch, WeakLayer weak) {
         return weak.layer().residual()
-                || job.bookmarkUse().restarted().isAfter(weak.layer().until());
+                || (inPartition(branch, weak)
+                        && !branch.rereadAfter(weak.layer().until().plusNanos(1))
+                                .equals(StateRules.OPEN));
     }
 }

@@ -1,21 +1,25 @@
 package io.runink.refresh.state;
 
 import io.runink.api.dag.TaskNode;
+import io.runink.api.deploy.Partition.TimeWindow;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Periods;
 import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -103,6 +107,24 @@ final class Writes {
     boolean writtenByLatest(String uri) {
         return latest.computeIfAbsent(
                 uri, _ -> of(uri).stream().anyMatch(it -> !it.job().past && !it.job().retired));
+    }
+
+    /** Returns the periods of an output in which the partitions of its pipeline have a state. */
+    Periods periods(Job job, Footprint.Output output) {
+        String herd = job.definition().herd();
+ String scenario = job.definition().scenario();
+        return byUri.values().stream()
+                .flatMap(List::stream)
+                .filter(it ->
+                        !it.job().retired
+                                && it.job().definition().herd().equals(herd)
+                                && it.job().definition().scenario().equals(scenario)
+                                && it.output().node().equals(output.node()))
+                .map(it -> it.output().hours())
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(TimeWindow::first))
+                .map(Periods::of)
+                .reduce(Periods.NONE, Periods::plus);
     }
 
     /** Returns the writes that an input may read. */

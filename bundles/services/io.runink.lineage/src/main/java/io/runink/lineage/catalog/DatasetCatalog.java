@@ -113,7 +113,7 @@ public final class DatasetCatalog {
                 describe(entry),
                 readable ? columns.contents() : StoredColumns.HIDDEN,
                 readable ? columns.columns() : List.of(),
-                StateRanges.of(context.caller(), states, entry),
+                StateRanges.of(context.caller(), states, entry, readable),
                 derived(entry),
                 changes.of(entry, readable));
     }

@@ -2,6 +2,7 @@ package io.runink.lineage.catalog;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.error.RuninkException;
+import io.runink.dataset.WeakLayer;
 import io.runink.service.Caller;
 import io.runink.service.PageRequest;
 import io.runink.service.catalog.DatasetDetail.PartitionStates;
@@ -28,20 +29,35 @@ final class StateRanges {
     private StateRanges() {}
 
     static List<PartitionStates> of(
-            Caller caller, Supplier<DatasetStates> states, CatalogEntry entry) {
+            Caller caller, Supplier<DatasetStates> states, CatalogEntry entry, boolean contracts) {
         return of(
-                entry.writers()
-                        .map(Use::location)
-                        .distinct()
-                        .flatMap(uri -> statuses(caller, states.get(), entry.herd(), uri))
-                        .distinct()
-                        // A pattern also matches the outputs of other nodes.
-                        .filter(status ->
-                                entry.writers()
-                                        .anyMatch(it ->
-                                                it.pipeline().equals(status.pipeline())
-                                                        && it.node().equals(status.node())))
-                        .toList());
+                        entry.writers()
+                                .map(Use::location)
+                                .distinct()
+                                .flatMap(uri -> statuses(caller, states.get(), entry.herd(), uri))
+                                .distinct()
+                                // A pattern also matches the outputs of other nodes.
+                                .filter(status ->
+                                        entry.writers()
+                                                .anyMatch(it ->
+                                                        it.pipeline().equals(status.pipeline())
+                                                                && it.node().equals(status.node())))
+                                .toList())
+                .stream()
+                .map(it -> contracts ? it : withoutColumns(it))
+                .toList();
+    }
+
+    private static PartitionStates withoutColumns(PartitionStates it) {
+        return new PartitionStates(
+                it.pipeline(),
+                it.node(),
+                it.deployment(),
+                it.state(),
+                WeakLayer.withoutColumns(it.reason()),
+                it.running(),
+                it.partitions(),
+                it.count());
     }
 
     private static Stream<DatasetStatus> statuses(
@@ -53,10 +69,10 @@ final class StateRanges {
                     .stream();
         } catch (RuninkException e) {
             // Dead-letter queues have no state, nor have the outputs of earlier versions.
-            if (e.problems().getFirst().code().equals(RefreshError.UNKNOWN.code())) {
-                return Stream.empty();
+            if (!e.problems().getFirst().code().equals(RefreshError.UNKNOWN.code())) {
+                caller.listener().warn(e.problems());
             }
-            throw e;
+            return Stream.empty();
         }
     }
 

@@ -9,6 +9,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.secret.SecretProvider;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.Form;
 import io.runink.dataset.Periods;
@@ -18,6 +19,7 @@ import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,12 +36,16 @@ public record DatasetChangeLog(ServiceContext context) {
             Periods periods,
             DatasetChange.Cause cause,
             String reference) {
+        record(datasets, it -> new DatasetUpdate.Change(it, periods, cause, reference, ""));
+    }
+
+    private void record(
+            Collection<Dataset> datasets, Function<List<Dataset>, DatasetUpdate> change) {
         Barn barn = context.platformBarn();
         if (!datasets.isEmpty() && barn.recordsDatasets()) {
-            DatasetUpdate.batches(
-                            datasets.stream().distinct().toList(),
-                            it -> new DatasetUpdate.Change(it, periods, cause, reference))
-                    .forEach(it -> barn.submit(it.command()));
+            DatasetRecords.of(barn.image())
+                    .batches(datasets.stream().distinct().toList(), it -> it)
+                    .forEach(it -> barn.submit(change.apply(it).command()));
         }
     }
 
@@ -55,6 +61,7 @@ public record DatasetChangeLog(ServiceContext context) {
 
     /** Records a change of what some sinks of a run have written for its partition. */
     public void record(RunRecord run, Function<Dag, Set<String>> sinks, DatasetChange.Cause cause) {
+        String owner = DatasetChange.owner(run.scenario(), Bindings.of(run));
         pipeline(run)
                 .ifPresent(pipeline ->
                         record(
@@ -62,9 +69,13 @@ public record DatasetChangeLog(ServiceContext context) {
                                         .flatMap(it ->
                                                 pipeline.dataset(pipeline.dag().node(it)).stream())
                                         .toList(),
-                                Periods.of(run.partition()),
-                                cause,
-                                run.run()));
+                                it ->
+                                        new DatasetUpdate.Change(
+                                                it,
+                                                Periods.of(run.partition()),
+                                                cause,
+                                                run.run(),
+                                                owner)));
     }
 
     /** Returns the fingerprint of a secret; empty if it is absent or this node cannot open it. */

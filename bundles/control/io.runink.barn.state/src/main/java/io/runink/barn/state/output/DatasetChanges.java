@@ -4,6 +4,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.barn.Governance;
+import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -193,7 +194,21 @@ public final class DatasetChanges {
                                     write.periods(),
                                     from(run),
                                     now,
-                                    run));
+                                    run,
+                                    owner(run)));
+                }
+                if (rereads(run)
+                        && write.periods().all()
+                        && write.rewrite() != DatasetWrite.Rewrite.ALL) {
+                    editor.change(
+                            write,
+                            new DatasetChange(
+                                    DatasetChange.Cause.REREAD,
+                                    Periods.NONE,
+                                    from(run),
+                                    now,
+                                    run,
+                                    owner(run)));
                 }
             } else {
                 // A commit can be abandoned halfway.
@@ -217,12 +232,24 @@ public final class DatasetChanges {
             }
             case DatasetUpdate.Change it -> {
                 DatasetChange change =
-                        new DatasetChange(it.cause(), it.periods(), now, now, it.reference());
+                        new DatasetChange(
+                                it.cause(), it.periods(), now, now, it.reference(), it.owner());
                 it.datasets().forEach(dataset -> editor.change(dataset, change));
             }
+            case DatasetUpdate.Secret it -> editor.secret(it);
             case DatasetUpdate.Import it -> it.records().forEach(editor::merge);
             case DatasetUpdate.Imported _ -> editor.imported();
         }
+    }
+
+    private boolean rereads(String id) {
+        RunRecord run = image.runs().get(id);
+        return run != null && RunAttributes.of(run.origin()).restarts();
+    }
+
+    private String owner(String id) {
+        RunRecord run = image.runs().get(id);
+        return run == null ? "" : DatasetChange.owner(run.scenario(), Bindings.of(run));
     }
 
     private Instant from(String run) {
