@@ -7,7 +7,6 @@ import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
@@ -30,15 +29,10 @@ import java.util.regex.Pattern;
  */
 public record PartitionKey(String text) {
 
-    /** The default for tests and audits. It is an hour, so it fills every placeholder. */
-    public static final PartitionKey SAMPLE = new PartitionKey("2026-01-01T00");
-
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(hour|day|month)([+-]\\d{1,3})?}");
 
     private static final Pattern KEY = Pattern.compile("\\d{4}-\\d{2}(-\\d{2}(T\\d{2})?)?");
-    private static final DateTimeFormatter HOUR =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT);
 
     private static final int MONTH_CHARS = 7;
     private static final int DAY_CHARS = 10;
@@ -46,6 +40,9 @@ public record PartitionKey(String text) {
 
     /** The largest offset of a placeholder, with room for the partitions that it skips. */
     private static final int REACH = 1_001;
+
+    /** The default for tests and audits. It is an hour, so it fills every placeholder. */
+    public static final PartitionKey SAMPLE = new PartitionKey("2026-01-01T00");
 
     public PartitionKey {
         Objects.requireNonNull(text, "text is null");
@@ -61,6 +58,16 @@ public record PartitionKey(String text) {
 
     private static Optional<LocalDateTime> start(String text) {
         try {
+            // States parse thousands of keys, and a formatter takes ten times as long.
+            if (text.length() == HOUR_CHARS && KEY.matcher(text).matches()) {
+                return Optional.of(
+                        LocalDateTime.of(
+                                Integer.parseInt(text, 0, 4, 10),
+                                Integer.parseInt(text, 5, MONTH_CHARS, 10),
+                                Integer.parseInt(text, 8, DAY_CHARS, 10),
+                                Integer.parseInt(text, 11, HOUR_CHARS, 10),
+                                0));
+            }
             return switch (text.length()) {
                 case MONTH_CHARS -> Optional.of(YearMonth.parse(text).atDay(1).atStartOfDay());
                 case DAY_CHARS -> Optional.of(LocalDate.parse(text).atStartOfDay());
@@ -74,7 +81,7 @@ public record PartitionKey(String text) {
 
     /** Returns the hour, day or month that contains a local time. */
     public static PartitionKey of(ChronoUnit unit, LocalDateTime time) {
-        return new PartitionKey(HOUR.format(time).substring(0, chars(unit)));
+        return new PartitionKey(time.toString().substring(0, chars(unit)));
     }
 
     private static int chars(ChronoUnit unit) {

@@ -54,7 +54,10 @@ public record RunGroup(
     /** Earlier than any run. */
     public static final Instant NEVER = Instant.EPOCH;
 
-    /** Groups runs by their definitions. Each group has at least one run. */
+    /**
+     * Groups runs by their definitions. Each group has at least one run. For a whole history, it
+     * takes too much memory, so services use it through {@code RunGroups}.
+     */
     public static final RunAggregate<RunDefinition, RunGroup> ALL =
             new RunAggregate<>(
                     "groups-1",

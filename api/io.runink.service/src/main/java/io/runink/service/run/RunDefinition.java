@@ -4,6 +4,8 @@ import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.support.run.RunAttributes;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +47,23 @@ public record RunDefinition(
     /** Returns the partition; empty for all data. */
     public String partition() {
         return bindings.partition();
+    }
+
+    /** Returns the definition without its partition. */
+    public RunDefinition version() {
+        return in("", ZoneOffset.UTC);
+    }
+
+    /** Returns the definition for another partition. */
+    public RunDefinition in(String partition, ZoneId zone) {
+        return new RunDefinition(
+                herd,
+                scenario,
+                deployment,
+                dag,
+                workspace,
+                bindings.partitioned(partition, zone),
+                replay);
     }
 
     /** Returns a key that all versions of the scenario share for this partition. */

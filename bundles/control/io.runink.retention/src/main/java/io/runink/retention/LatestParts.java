@@ -1,10 +1,14 @@
 package io.runink.retention;
 
 import io.runink.api.error.RuninkException;
+import io.runink.api.run.RunOrigin;
 import io.runink.service.history.RunGroup;
+import io.runink.service.run.RunAggregate;
+import io.runink.service.run.RunDefinition;
 import io.runink.support.home.PartFile;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,6 +21,18 @@ import org.jspecify.annotations.Nullable;
  * appear current. Not thread-safe.
  */
 final class LatestParts {
+    /** The groups of the runs of tasks, because no others have parts. */
+    static final RunAggregate<RunDefinition, RunGroup> TASKS =
+            new RunAggregate<>(
+                    "task-groups-1",
+                    RunDefinition.class,
+                    RunGroup.class,
+                    run ->
+                            Optional.ofNullable(run.origin())
+                                    .map(RunOrigin::task)
+                                    .flatMap(_ -> RunGroup.ALL.entry().apply(run)),
+                    RunGroup.ALL.merge(),
+                    true);
 
     private final Supplier<Collection<RunGroup>> groups;
     private @Nullable Predicate<String> names;

@@ -276,7 +276,7 @@ final class Sweeper implements AutoCloseable {
     }
 
     private Collection<RunGroup> groups() {
-        return catalog.summarize(RunGroup.ALL, List.of()).values().values();
+        return catalog.summarize(LatestParts.TASKS, List.of()).values().values();
     }
 
     /** Returns whether runs were removed. The next sweep then finds out if that was enough. */

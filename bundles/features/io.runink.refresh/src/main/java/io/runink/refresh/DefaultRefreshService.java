@@ -28,6 +28,10 @@ import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
 import io.runink.service.refresh.DatasetStates;
 import io.runink.service.refresh.RefreshError;
+import io.runink.service.refresh.RefreshService.DatasetStatus;
+import io.runink.service.refresh.RefreshService.RefreshOutcome;
+import io.runink.service.refresh.RefreshService.RefreshRequest;
+import io.runink.service.refresh.RefreshService.RefreshResult;
 import io.runink.service.refresh.RefreshService;
 import io.runink.service.refresh.RefreshService.DatasetStatus;
 import io.runink.service.refresh.RefreshService.RefreshOutcome;
@@ -38,6 +42,7 @@ import io.runink.servicekit.Services;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -87,12 +92,18 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
     @Deactivate
     void stop() {
         background.shutdownNow();
+        reader.close();
     }
 
     @Override
     public DatasetStatusList states(Caller caller, StateQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
-        StateSnapshot snapshot = reader.read();
+        Predicate<String> whole =
+                query.dataset().isEmpty()
+                        ? _ -> query.all()
+                        : RefreshScope.mayName(query.dataset());
+        StateSnapshot snapshot =
+                reader.read(Map.of(), it -> it.writing(whole).forEach(it::include));
         List<Job> jobs = snapshot.visible(context, query.herd());
         Predicate<String> named =
                 new RefreshScope(context, snapshot).dataset(query.dataset(), jobs);

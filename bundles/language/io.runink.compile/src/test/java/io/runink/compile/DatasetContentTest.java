@@ -12,8 +12,8 @@ import io.runink.api.plugin.Plugin;
 import io.runink.api.run.Bindings;
 import io.runink.api.task.TaskPart;
 import io.runink.dataset.Content;
-import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.DatasetWrite.Rewrite;
+import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.Form;
 import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RecordEditor;
@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Derives what the runs of compiled pipelines write to their datasets. */
 final class DatasetContentTest {
@@ -302,5 +303,19 @@ final class DatasetContentTest {
                 output,
                 "",
                 "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"csv://out/{day-1}.csv\"",
+                "\"" + TABLE + "t\", mode=\"upsert\"",
+                "\"" + TABLE + "t\", mode=\"replace\", where=\"day = '{day}'\""
+            })
+    void aRepeatedWriteEqualsOneThatIsDerivedAgain(String sink) throws IOException {
+        String tags = LOAD.replace("in.csv", "in/{day}.csv") + "@sink(" + sink + ")";
+        DatasetWrite first = write(use("2027-01-01", tags), true, false);
+        RunUse next = use("2027-01-02", tags);
+        assertThat(next.repeat(first)).isEqualTo(write(next, true, false)).isNotEqualTo(first);
     }
 }

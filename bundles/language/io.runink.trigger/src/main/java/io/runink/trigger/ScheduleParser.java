@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 /** Parses schedules ({@code every day at 06:00}, {@code every 15m} or cron) and time zones. */
 final class ScheduleParser {
 
+    /** The JDK copies this set for each call. */
+    private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
+
     private static final String REMEDY =
             "use 'every day at 06:00', 'every monday at 06:00', 'every hour', 'every 15m', or a"
                     + " cron expression such as '0 6 * * 1-5'";
@@ -85,11 +88,10 @@ final class ScheduleParser {
     }
 
     private static ZoneId zone(String name) {
-        Set<String> known = ZoneId.getAvailableZoneIds();
-        if (!known.contains(name)) {
+        if (!ZONES.contains(name)) {
             throw TriggerError.UNKNOWN_ZONE.exception(
                     "unknown time zone '" + name + "', expected a name such as 'Europe/Berlin'",
-                    EditDistance.nearest(name, known)
+                    EditDistance.nearest(name, ZONES)
                             .map(near -> "did you mean '" + near + "'?")
                             .orElse("use a name from the IANA time zone database, or 'UTC'"));
         }

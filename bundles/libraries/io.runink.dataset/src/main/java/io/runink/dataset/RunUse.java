@@ -36,6 +36,7 @@ public final class RunUse {
     private final UnaryOperator<String> secrets;
     private final Map<String, StoredInput> inputs = new HashMap<>();
     private final Map<String, String> digests = new HashMap<>();
+    private final Map<List<String>, Periods> named = new HashMap<>();
     private final Set<String> known = new HashSet<>();
     private final List<Content> contents = new ArrayList<>();
 
@@ -164,13 +165,31 @@ public final class RunUse {
                         new DatasetWrite(
                                 it,
                                 digests.computeIfAbsent(sink.name(), _ -> digest(content(sink))),
-                                periods(sink, effect),
+                                periods(sink, effect.replaces()),
                                 Tables.replacedPart(sink),
                                 pipeline.dag().scenario(),
                                 sink.name(),
                                 inputs(pipeline.sources(sink).stream()),
                                 rewrite(sink, effect, extent),
                                 pipeline.schemes().of(it.uri()).is(DatasetKind.VERSIONED_TABLE)));
+    }
+
+    /**
+     * Returns the write of a sink, given that of another partition with the same {@link #input}s
+     * and extent. This is far cheaper than to derive its content again.
+     */
+    public DatasetWrite repeat(DatasetWrite other) {
+        Node.Sink sink = (Node.Sink) dag().node(other.node());
+        return new DatasetWrite(
+                other.dataset(),
+                other.content(),
+                periods(sink, other.rewrite() == Rewrite.ALL),
+                other.scope(),
+                other.pipeline(),
+                other.node(),
+                other.inputs(),
+                other.rewrite(),
+                other.versioned());
     }
 
     /** Returns the write of a dead-letter queue; empty if it is not stored. */
@@ -199,19 +218,22 @@ public final class RunUse {
     }
 
     /** A sink replaces exactly what its condition or its URI names. */
-    private Periods periods(Node.Sink sink, WriteEffect effect) {
-        return effect.replaces()
+    private Periods periods(Node.Sink sink, boolean replaces) {
+        return replaces
                 ? named(Tables.replacedPart(sink) + " " + sink.uri())
                 : written(sink, sink.uri());
     }
 
     /** Returns the period that the finest placeholder in a text denotes; all if there is none. */
     Periods named(String text) {
-        return PartitionKey.placeholders(text).stream()
-                .flatMap(it -> PartitionKey.parse(bindings.fill(it)).stream())
-                .min(Comparator.comparing(PartitionKey::unit))
-                .map(Periods::of)
-                .orElse(Periods.ALL);
+        return named.computeIfAbsent(
+                PartitionKey.placeholders(text),
+                placeholders ->
+                        placeholders.stream()
+                                .flatMap(it -> PartitionKey.parse(bindings.fill(it)).stream())
+                                .min(Comparator.comparing(PartitionKey::unit))
+                                .map(Periods::of)
+                                .orElse(Periods.ALL));
     }
 
     /** Without placeholders, every partition writes the same rows. */

@@ -76,10 +76,7 @@ public final class DefaultAlertService implements AlertService, ForwardingServic
                 Instant.now(),
                 runs.stream().limit(RUNS_MAX).map(RunSummary::of).toList(),
                 runs.size(),
-                deployments.all().stream()
-                        .filter(it -> caller.selects(it.deployment().herd()))
-                        .map(deployments::describe)
-                        .toList(),
+                deployments.describeAll(caller::selects),
                 deliveries.alerts().filter(it -> !it.acknowledged()).toList(),
                 deliveries.receivers(),
                 notCurrent(caller),

@@ -90,20 +90,23 @@ public final class Installations {
 
     /** Returns the record of a plugin; an unknown plugin has a record without builds. */
     public synchronized Installation of(String name) {
-        return all().getOrDefault(name, new Installation(Optional.empty(), false, List.of()));
+        return loaded().getOrDefault(name, new Installation(Optional.empty(), false, List.of()));
     }
 
     public synchronized SortedMap<String, Installation> all() {
+        return new TreeMap<>(loaded());
+    }
+
+    private Map<String, Installation> loaded() {
         if (!read) {
             installations.putAll(load());
             read = true;
         }
-        return new TreeMap<>(installations);
+        return installations;
     }
 
     public synchronized void put(String name, Installation installation) {
-        all();
-        installations.put(name, installation);
+        loaded().put(name, installation);
         file.write(
                 installations.entrySet().stream()
                         .map(it -> it.getKey() + " " + it.getValue().text()));

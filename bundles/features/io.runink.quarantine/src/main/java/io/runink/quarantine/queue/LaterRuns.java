@@ -3,6 +3,7 @@ package io.runink.quarantine.queue;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.run.RunRecord;
@@ -18,7 +19,10 @@ import io.runink.service.run.RunCatalog;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.PlainRuns;
+import io.runink.servicekit.history.RunGroups;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 public final class LaterRuns {
     private final ServiceContext context;
     private final QueueIndex queues;
-    private final Map<List<String>, List<Completed>> candidates;
+    private final RunCatalog catalog;
+    private final RunGroups history;
+    private final Map<List<String>, List<Completed>> known;
+    private final Map<List<String>, List<RunDefinition>> versions;
     private final Map<RunDefinition, Optional<Dag>> dags = new HashMap<>();
 
     private record Completed(RunDefinition definition, EndedRun run) {
@@ -58,16 +65,49 @@ public final class LaterRuns {
         this.context = context;
         this.queues = queues;
         List<RunRecord> recent = platformRuns.list();
-        Stream<Completed> last =
-                catalog.summarize(RunGroup.ALL, recent).values().values().stream()
-                        .flatMap(group ->
-                                Stream.ofNullable(group.completed())
-                                        .map(it -> new Completed(group.definition(), it)));
-        this.candidates =
-                Stream.concat(last, recent.stream().flatMap(it -> Completed.of(it).stream()))
-                        .filter(it -> !it.definition().replay())
-                        .sorted(Comparator.comparing(Completed::run, EndedRun.BY_END.reversed()))
+        this.catalog = catalog;
+        this.history = RunGroups.of(catalog.summarize(RunGroups.ALL, recent).values());
+        this.known =
+                Stream.concat(
+                                last(history.irregular()),
+                                recent.stream().flatMap(it -> Completed.of(it).stream()))
                         .collect(Collectors.groupingBy(it -> it.definition().pipelinePartition()));
+        this.versions =
+                history.plain().keySet().stream()
+                        .collect(Collectors.groupingBy(RunDefinition::pipelinePartition));
+    }
+
+    private static Stream<Completed> last(List<RunGroup> groups) {
+        return groups.stream()
+                .flatMap(group ->
+                        Stream.ofNullable(group.completed())
+                                .map(it -> new Completed(group.definition(), it)));
+    }
+
+    /** Returns the runs of the same partition that began after a run, newest first. */
+    private Stream<Completed> after(Completed earlier) {
+        RunDefinition definition = earlier.definition();
+        Instant end = earlier.run().until();
+        List<RunGroup> plain =
+                PartitionKey.parse(definition.partition()).stream()
+                        .flatMap(key -> plainAfter(definition, key, PlainRuns.nanos(end)))
+                        .toList();
+        return Stream.concat(
+                        known.getOrDefault(definition.pipelinePartition(), List.of()).stream(),
+                        last(new RunGroups.Details().addTo(plain, catalog::recorded)))
+                .filter(it -> !it.definition().replay() && it.run().from().isAfter(end))
+                .sorted(Comparator.comparing(Completed::run, EndedRun.BY_END.reversed()));
+    }
+
+    private Stream<RunGroup> plainAfter(RunDefinition run, PartitionKey key, long end) {
+        int partition = PlainRuns.number(key);
+        RunGroups.Filter later =
+                (runs, it) ->
+                        runs.partition(it) == partition
+                                && runs.from(it) > end
+                                && runs.layout().unit() == key.unit();
+        return versions.getOrDefault(run.version().pipelinePartition(), List.of()).stream()
+                .flatMap(it -> history.outlines(it, later));
     }
 
     /**
@@ -123,8 +163,7 @@ public final class LaterRuns {
         }
         // Runs with one definition and the same data have the same result, and there can be many.
         Set<List<Object>> tried = new HashSet<>();
-        return candidates.getOrDefault(earlier.definition().pipelinePartition(), List.of()).stream()
-                .filter(it -> it.run().from().isAfter(earlier.run().until()))
+        return after(earlier)
                 .filter(it ->
                         tried.add(
                                 List.of(

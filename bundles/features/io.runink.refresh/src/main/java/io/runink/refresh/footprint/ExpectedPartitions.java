@@ -7,13 +7,16 @@ import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
+import io.runink.api.deploy.PartitionSet;
 import io.runink.api.deploy.Triggers;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -23,10 +26,17 @@ import java.util.stream.Stream;
  * Lists the partitions that a deployment should have built. Has no side effects.
  *
  * @param appends whether repeating a part of a partition would duplicate rows
+ * @param known partitions that may be omitted, because the caller adds them. Unless it is empty, it
+ *     must include the complete ones
  */
-public record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean appends) {
+public record ExpectedPartitions(
+        Deployed deployed, Triggers triggers, boolean appends, PartitionSet known) {
     /** Five years of days, or eleven weeks of hours. Older partitions have no state. */
     public static final int PARTITIONS_MAX = 2_000;
+
+    public ExpectedPartitions(Deployed deployed, Triggers triggers, boolean appends) {
+        this(deployed, triggers, appends, PartitionSet.EMPTY);
+    }
 
     /**
      * Returns the partitions in order, or only the empty string if the deployment has none.
@@ -56,7 +66,9 @@ public record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean a
                 .ifPresent(it ->
                         keys.headSet(at(it), appends || !partlyProcessed(at(it), runs)).clear());
         runs.forEach(it -> key(it).ifPresent(keys::add));
-        deployed.complete().keys().forEach(keys::add);
+        if (known.isEmpty()) {
+            deployed.complete().keys().forEach(keys::add);
+        }
         backfills.stream()
                 .filter(it -> it.key().equals(deployed.deployment().key()))
                 .flatMap(it -> it.failed().keys())
@@ -82,8 +94,10 @@ public record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean a
                 .forEach(it -> scheduled.add(at(it.span().first())));
         // An event for an old partition says nothing about those after it.
         NavigableSet<PartitionKey> keys = new TreeSet<>(scheduled);
-        latest.forEach(
-                it -> triggers.partitions().of(deployed.deployment(), it).ifPresent(keys::add));
+        latest.stream()
+                .filter(it -> !it.partition().isEmpty())
+                .forEach(it ->
+                        triggers.partitions().of(deployed.deployment(), it).ifPresent(keys::add));
         if (!deployed.deployment().trigger().schedule().isEmpty()) {
             Instant until = deployed.moments().until();
             PartitionKey first =
@@ -96,15 +110,29 @@ public record ExpectedPartitions(Deployed deployed, Triggers triggers, boolean a
                             .min(Comparator.comparing(PartitionKey::text))
                             .orElseThrow();
             PartitionKey limit = at(until).plus(-PARTITIONS_MAX);
-            keys.addAll(
-                    triggers.partitions()
-                            .between(
-                                    deployed.deployment(),
-                                    first.start().isBefore(limit.start()) ? limit : first,
-                                    at(until),
-                                    until));
+            keys.addAll(scheduled(first.start().isBefore(limit.start()) ? limit : first, until));
         }
         return keys;
+    }
+
+    /** Asks the schedule only about the gaps between the known partitions. */
+    private List<PartitionKey> scheduled(PartitionKey first, Instant until) {
+        Deployment deployment = deployed.deployment();
+        PartitionKey last = at(until);
+        List<PartitionKey> found = new ArrayList<>();
+        PartitionKey next = first;
+        for (Map.Entry<String, String> range :
+                known.ranges().headMap(last.text(), true).entrySet()) {
+            if (next.text().compareTo(range.getKey()) < 0) {
+                PartitionKey end = new PartitionKey(range.getKey()).plus(-1);
+                found.addAll(triggers.partitions().between(deployment, next, end, until));
+            }
+            if (next.text().compareTo(range.getValue()) <= 0) {
+                next = new PartitionKey(range.getValue()).plus(1);
+            }
+        }
+        found.addAll(triggers.partitions().between(deployment, next, last, until));
+        return found;
     }
 
     /** Returns the first partition of each schedule that was replaced before it had run any. */

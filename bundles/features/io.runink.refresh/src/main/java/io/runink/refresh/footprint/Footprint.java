@@ -112,6 +112,12 @@ public record Footprint(
                             selection);
         }
 
+        /** Returns it as the input of all hours. */
+        public Input always() {
+            return new Input(
+                    source, uri, traits, partitioned, incremental, ownBookmark, reference, null);
+        }
+
         /** Returns whether a bookmark may have passed the rows that a repair of it affects. */
         public boolean needsRereadAfterRepair() {
             return byWatermark() || reference == Reference.CORRECTABLE;
@@ -210,6 +216,11 @@ public record Footprint(
                 WriteEffect effect,
                 List<Field> columns) {
             this(node, uri, partitioned, effect, columns, Route.UNKNOWN, null);
+        }
+
+        /** Returns it as the output of all hours. */
+        public Output always() {
+            return new Output(node, uri, partitioned, effect, columns, route, null);
         }
     }
 

@@ -22,6 +22,7 @@ import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.DatasetChangeLog;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,7 +64,9 @@ public final class Refresh {
     /** The planned steps by the keys of their jobs. Jobs that become due later are not added. */
     private final Map<List<String>, RefreshStep> steps = new LinkedHashMap<>();
 
+    private final List<RunDefinition> plannedJobs = new ArrayList<>();
     private final Set<List<String>> selection = new HashSet<>();
+    private final Set<String> pipelines = new HashSet<>();
 
     /** The outputs of the selected jobs that the request does not need, by the keys of the jobs. */
     private final Map<List<String>, Set<String>> unwanted = new HashMap<>();
@@ -94,7 +97,7 @@ public final class Refresh {
         this.starter = starter;
         this.reader = reader;
         this.request = request;
-        this.snapshot = reader.read();
+        this.snapshot = read(Map.of());
         if (!request.accept().isEmpty()) {
             assumeAccepted();
         }
@@ -110,15 +113,40 @@ public final class Refresh {
         snapshot = snapshot.limitedTo(this::wanted);
         Map<Job, Rerun> reruns = Rerun.ofAll(selected, snapshot);
         selected.forEach(it -> selection.add(it.key()));
+        selected.forEach(it -> pipelines.add(pipeline(it)));
         for (Job job : snapshot.states().keySet()) {
             Rerun rerun = reruns.get(job);
             boolean uncorrectable =
                     selection.contains(job.key()) && snapshot.state(job).needsUser();
             if (rerun != null || uncorrectable || accepted.contains(job.key())) {
                 job.latest().ifPresent(it -> earlierRuns.add(it.run()));
+                plannedJobs.add(job.definition());
                 steps.put(job.key(), rerun == null ? withoutRun(job) : planned(job, rerun));
             }
         }
+    }
+
+    private StateSnapshot read(Map<Acceptances, Instant> assumed) {
+        return reader.read(
+                assumed,
+                settled -> {
+                    // The jobs of the steps must remain after they have become current.
+                    plannedJobs.forEach(settled::unsettle);
+                    // A scope follows dependencies through all partitions, even settled ones.
+                    if (!request.deployment().isEmpty()) {
+                        settled.writing(_ -> true).forEach(settled::include);
+                    } else if (!request.dataset().isEmpty()) {
+                        settled.writing(RefreshScope.mayName(request.dataset()))
+                                .forEach(settled::trace);
+                    }
+                });
+    }
+
+    /** A past partition may have been settled, and so unknown, when the steps were planned. */
+    private boolean selected(Job job) {
+        boolean scoped = !request.dataset().isEmpty() || !request.deployment().isEmpty();
+        return selection.contains(job.key())
+                || (!scoped && job.past() && pipelines.contains(pipeline(job)));
     }
 
     private boolean wanted(Branch branch) {
@@ -133,7 +161,7 @@ public final class Refresh {
             accepted.add(job.key());
             acceptances.put(Acceptances.of(job), planned);
         }
-        snapshot = reader.read(acceptances);
+        snapshot = read(acceptances);
     }
 
     /** Stores the acceptances that the plan assumes, if the caller may store all of them. */
@@ -239,7 +267,7 @@ public final class Refresh {
     public boolean advance() {
         // Two refreshes of this node must not both see a job as idle.
         synchronized (reader) {
-            snapshot = reader.read().limitedTo(this::wanted);
+            snapshot = read(Map.of()).limitedTo(this::wanted);
             List<Job> jobs = jobs();
             jobs.forEach(this::allowReread);
             // Any run of a writer can change a reader's input, so it goes first if it can run.
@@ -393,7 +421,7 @@ public final class Refresh {
                                 it.activity() == Job.Activity.IDLE
                                         && (snapshot.state(it).due()
                                                 || snapshot.state(it).acceptable())
-                                        && selection.contains(it.key())
+                                        && selected(it)
                                         && !steps.containsKey(it.key()))
                         .map(this::withoutRun);
         return new RefreshResult(

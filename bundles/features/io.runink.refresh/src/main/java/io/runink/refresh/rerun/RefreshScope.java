@@ -112,23 +112,44 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
         if (name.isEmpty()) {
             return _ -> true;
         }
-        String suffix =
-                PartitionKey.every(name)
-                        .replaceFirst("^\\w+://(\\{[^}]*})?", "")
-                        .replaceAll("^\\.?/|/$", "");
-        Predicate<String> ends =
-                Pattern.compile(
-                                "[/.]"
-                                        + Pattern.quote(suffix).replace("*", "\\E[^/]*\\Q")
-                                        + "[/*]*$")
-                        .asPredicate();
-        Predicate<String> test =
-                ends.or(it -> DatasetName.of(it).map(DatasetName::uri).filter(ends).isPresent());
+        Predicate<String> test = named(name);
         if (jobs.stream().flatMap(it -> it.footprint().written().stream()).noneMatch(test)) {
             throw RefreshError.UNKNOWN.exception(
                     "no pipeline writes a dataset named '" + name + "'",
                     "list the datasets with 'runi datasets status'");
         }
         return test;
+    }
+
+    /**
+     * Returns a test for the outputs of which a name may denote some partition. They have question
+     * marks for the digits of partitions.
+     */
+    public static Predicate<String> mayName(String name) {
+        // The name does not say which of its digits belong to a partition.
+        Pattern pattern = Pattern.compile(suffix(name).replaceAll("[0-9]", "\\\\E[$0?]\\\\Q"));
+        return it -> matches(pattern, it);
+    }
+
+    private static Predicate<String> named(String name) {
+        Pattern pattern = Pattern.compile(suffix(name));
+        return it -> matches(pattern, it);
+    }
+
+    private static boolean matches(Pattern pattern, String uri) {
+        return pattern.matcher(uri).find()
+                || DatasetName.of(uri)
+                        .map(DatasetName::uri)
+                        .filter(pattern.asPredicate())
+                        .isPresent();
+    }
+
+    /** Returns a regular expression in which all characters of the name are quoted. */
+    private static String suffix(String name) {
+        String suffix =
+                PartitionKey.every(name)
+                        .replaceFirst("^\\w+://(\\{[^}]*})?", "")
+                        .replaceAll("^\\.?/|/$", "");
+        return "[/.]" + Pattern.quote(suffix).replace("*", "\\E[^/]*\\Q") + "[/*]*$";
     }
 }

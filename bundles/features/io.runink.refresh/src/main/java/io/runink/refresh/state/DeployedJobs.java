@@ -19,6 +19,8 @@ import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.ExpectedPartitions;
 import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.footprint.Footprints;
+import io.runink.refresh.settled.Series;
+import io.runink.refresh.settled.SettledPartitions;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.run.RunDefinition;
@@ -49,25 +51,51 @@ record DeployedJobs(
         Herd herd,
         Deployed deployed) {
 
-    /** Returns a job for each scenario, partition and row of {@code @each}, given the past runs. */
-    List<Job> of(List<RunGroup> runs, List<RunDefinition> unfinished) {
+    /**
+     * Returns a job for each scenario, partition and row of {@code @each}, given the past runs. It
+     * omits the settled partitions.
+     */
+    List<Job> of(List<RunGroup> runs, List<RunDefinition> unfinished, SettledPartitions settled) {
         Map<String, List<RunGroup>> byPartition =
                 runs.stream().collect(Collectors.groupingBy(it -> it.definition().partition()));
         List<Job> jobs = new ArrayList<>();
-        ExpectedPartitions expected = new ExpectedPartitions(deployed, triggers, appends());
-        List<RunGroup> begun = new ArrayList<>(runs);
-        unfinished.stream()
-                .filter(it ->
-                        Deployment.key(it.herd(), it.deployment())
-                                .equals(deployed.deployment().key()))
-                .forEach(it -> begun.add(RunGroup.empty(it)));
-        for (String partition : expected.of(begun, state.backfills().values(), available())) {
+        for (String partition :
+                settled.partitions(deployed.deployment())
+                        .orElseGet(() -> expected(runs, unfinished))) {
             for (Deployment member : deployed.deployment().members()) {
                 jobs.addAll(
                         jobs(member, partition, byPartition.getOrDefault(partition, List.of())));
             }
         }
         return jobs;
+    }
+
+    private List<String> expected(List<RunGroup> runs, List<RunDefinition> unfinished) {
+        List<RunGroup> begun = new ArrayList<>(runs);
+        unfinished.stream()
+                .filter(it ->
+                        Deployment.key(it.herd(), it.deployment())
+                                .equals(deployed.deployment().key()))
+                .forEach(it -> begun.add(RunGroup.empty(it)));
+        return new ExpectedPartitions(deployed, triggers, appends())
+                .of(begun, state.backfills().values(), available());
+    }
+
+    /** Describes the deployment if it is partitioned, has one scenario, and can run. */
+    Optional<Series.Candidate> candidate() {
+        Deployment own = deployed.deployment();
+        if (own.rules().partition() == Partition.NONE || !own.workflow().isEmpty()) {
+            return Optional.empty();
+        }
+        return footprints
+                .datasets(context, own, herd)
+                .map(datasets -> {
+                    Dag dag = footprints.deployedDag(context, own.dagDigest()).orElseThrow();
+                    Bindings bindings =
+                            Bindings.of(herd, dag, own.parameters(), own.inputs(), own.outputs());
+                    return new Series.Candidate(
+                            deployed, definition(own, bindings), datasets, this::available);
+                });
     }
 
     private boolean appends() {

@@ -48,6 +48,10 @@ final class Erasures {
         return of(branch).stream().anyMatch(it -> it.applied().equals(StateRules.OPEN));
     }
 
+    boolean concern(Branch branch) {
+        return !of(branch).isEmpty();
+    }
+
     private Set<Deletion> of(Branch branch) {
         return deletions.getOrDefault(branch, Set.of());
     }

@@ -67,6 +67,11 @@ final class Gaps {
         }
     }
 
+    /** Returns whether a branch has ever lacked repaired rows, or had erased ones. */
+    boolean concern(Branch branch) {
+        return !gaps.getOrDefault(branch, Set.of()).isEmpty() || erasures.concern(branch);
+    }
+
     /** Returns the gaps of an input. */
     Set<Period> of(JobGraph.Edge edge) {
         Branch writer = edge.writer();

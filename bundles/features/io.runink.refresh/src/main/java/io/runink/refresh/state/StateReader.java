@@ -5,10 +5,8 @@ import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Triggers;
-import io.runink.api.herd.Herd;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
-import io.runink.api.scheme.Schemes;
 import io.runink.api.secret.SecretProvider;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.WriteEffect;
@@ -16,6 +14,8 @@ import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.footprint.Footprints;
 import io.runink.refresh.footprint.InputFiles;
 import io.runink.refresh.footprint.RecordedChanges;
+import io.runink.refresh.settled.FileStamps;
+import io.runink.refresh.settled.SettledPartitions;
 import io.runink.service.Caller;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
@@ -27,6 +27,8 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.context.StoredRuns;
 import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.servicekit.history.PartDatasets;
+import io.runink.servicekit.history.PlainRuns;
+import io.runink.servicekit.history.RunGroups;
 import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.home.FileKind;
 import io.runink.support.home.PartFile;
@@ -39,11 +41,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what the states of datasets depend on: the Barn, the history, DAGs and local files. */
 public final class StateReader {
+    /** Fewer partitions take less time to evaluate than to prove settled. */
+    private static final int SHORTCUT_PARTITIONS_MIN = 500;
+
     private final Services services;
     private final Supplier<Triggers> triggers;
     private final Supplier<QuarantineService> quarantine;
@@ -52,6 +59,8 @@ public final class StateReader {
 
     private final Footprints footprints = new Footprints();
     private final PartDatasets.Cache parts = new PartDatasets.Cache();
+    private final RunGroups.Details details = new RunGroups.Details();
+    private final FileStamps files = new FileStamps(FileStamps.UNWATCHED_MAX);
 
     public StateReader(
             Services services,
@@ -66,60 +75,110 @@ public final class StateReader {
         this.secrets = secrets;
     }
 
-    /** Evaluates all herds with the platform's rights, because one herd can feed another. */
+    /**
+     * Evaluates all herds with the platform's rights, because one herd can feed another. Past
+     * partitions may be absent if they are current, and if no job that is not current needs them.
+     */
     public StateSnapshot read() {
-        return read(Map.of());
+        return read(Map.of(), _ -> {});
     }
 
-    /** Evaluates all herds as if further acceptances had been stored. */
-    public synchronized StateSnapshot read(Map<Acceptances, Instant> assumed) {
+    /**
+     * Likewise, with further requirements.
+     *
+     * @param assumed acceptances to treat as if they had been stored
+     * @param present marks further partitions that must not be absent
+     */
+    public synchronized StateSnapshot read(
+            Map<Acceptances, Instant> assumed, Consumer<SettledPartitions> present) {
         ServiceContext context = platform();
         context.files().require(FileKind.DAGS);
         // Listing waits until the agent has ended the runs that a crash left open.
         var _ = context.runs().list();
         BarnImage image = context.platformBarn().image();
-        List<RunGroup> runs = List.copyOf(new StoredRuns(context).summarize(RunGroup.ALL).values());
-        Schemes schemes = context.plugins().schemes();
-        Jobs jobs =
-                new Jobs(
-                        expected(context, image, runs),
-                        runs,
-                        it -> footprints.of(context, it),
-                        schemes);
+        RunGroups runs = RunGroups.of(new StoredRuns(context).summarize(RunGroups.ALL));
         // While a cluster has older nodes, records would have to be derived for each evaluation.
         DatasetRecords records =
                 context.platformBarn().recordsDatasets()
                         ? StoredDatasets.read(context, image)
                         : DatasetRecords.of(image);
-        addParts(context, jobs.all(), records.since().orElse(Instant.MAX));
         List<QuarantineService.OpenRows> rejected =
-                runs.isEmpty() ? List.of() : quarantine.get().openRows(context.caller());
-        rejected.forEach(jobs::addRejected);
-        addAcceptances(jobs.all(), image, assumed);
-        if (!jobs.all().isEmpty()) {
-            addActivity(context, image, jobs);
-        }
-        // In a cluster, a file may exist only on the node that wrote it.
-        if (context.platformBarn().alone()) {
-            jobs.all().stream().filter(it -> !it.retired).forEach(StateReader::findDeleted);
-        }
-        footprints.sweep();
+                runs.irregular().isEmpty() && runs.plain().isEmpty()
+                        ? List.of()
+                        : quarantine.get().openRows(context.caller());
+        RecordedChanges changes =
+                new RecordedChanges(
+                        records,
+                        context.plugins().schemes(),
+                        (herd, name) ->
+                                new DatasetChangeLog(context)
+                                        .fingerprint(secrets.get(), herd, name));
+        SettledPartitions settled = unsettled(context, image, runs, rejected);
+        present.accept(settled);
+        settled.settle(
+                triggers, image.automation().backfills().values(), changes, files, Instant.now());
         JobGraph graph =
-                new JobGraph(
-                        jobs.all(),
-                        schemes,
-                        new RecordedChanges(
-                                records,
-                                schemes,
-                                (herd, name) ->
-                                        new DatasetChangeLog(context)
-                                                .fingerprint(secrets.get(), herd, name)));
-        jobs.all().stream()
+                Shortcut.graph(
+                        settled,
+                        () -> {
+                            Jobs jobs = jobs(context, image, runs, settled);
+                            addParts(context, jobs.all(), records.since().orElse(Instant.MAX));
+                            rejected.forEach(jobs::addRejected);
+                            addAcceptances(jobs.all(), image, assumed);
+                            addActivity(context, image, jobs);
+                            // In a cluster, a file may exist only on the node that wrote it.
+                            if (context.platformBarn().alone()) {
+                                jobs.all().stream()
+                                        .filter(it -> !it.retired)
+                                        .forEach(StateReader::findDeleted);
+                            }
+                            return new JobGraph(jobs.all(), context.plugins().schemes(), changes);
+                        });
+        footprints.sweep();
+        details.sweep();
+        graph.ordered().stream()
                 .filter(it -> it.footprint().appends())
                 .forEach(it -> findEdited(it, graph));
         Map<Branch, JobState> states = StateRules.of(graph, InputFiles::differ);
         return new StateSnapshot(
                 image, graph, JobState.ofJobs(graph, states, _ -> true), states, rejected);
+    }
+
+    /** Marks the partitions that cannot be settled, whatever their plain runs say. */
+    private SettledPartitions unsettled(
+            ServiceContext context,
+            BarnImage image,
+            RunGroups runs,
+            List<QuarantineService.OpenRows> rejected) {
+        long partitions =
+                runs.plain().values().stream()
+                                .flatMap(List::stream)
+                                .mapToLong(PlainRuns::size)
+                                .sum()
+                        + image.automation().deployments().values().stream()
+                                .mapToLong(it -> it.complete().size())
+                                .sum();
+        SettledPartitions settled =
+                new SettledPartitions(
+                        deployments(context, image)
+                                .filter(_ -> partitions >= SHORTCUT_PARTITIONS_MIN)
+                                .flatMap(it -> it.candidate().stream())
+                                .toList(),
+                        runs,
+                        it -> footprints.of(context, it),
+                        it -> details.addTo(it, new StoredRuns(context)::find),
+                        context.plugins().schemes());
+        unfinished(image).forEach(settled::addUnfinished);
+        for (QuarantineService.OpenRows rows : rejected) {
+            RunDefinition.of(rows.run()).ifPresent(settled::unsettle);
+            rows.correcting().forEach(settled::unsettle);
+        }
+        return settled;
+    }
+
+    /** Releases the watches of input files. */
+    public synchronized void close() {
+        files.close();
     }
 
     private static void addAcceptances(
@@ -164,7 +223,10 @@ public final class StateReader {
         };
     }
 
-    private List<Job> expected(ServiceContext context, BarnImage image, List<RunGroup> runs) {
+    private Jobs jobs(
+            ServiceContext context, BarnImage image, RunGroups history, SettledPartitions settled) {
+        List<RunGroup> runs =
+                details.addTo(history.outlines(settled::runs), new StoredRuns(context)::find);
         Map<String, List<RunGroup>> byDeployment =
                 runs.stream()
                         .collect(
@@ -172,29 +234,37 @@ public final class StateReader {
                                         Deployment.key(
                                                 it.definition().herd(),
                                                 it.definition().deployment())));
-        List<RunDefinition> unfinished =
-                image.runs().values().stream()
-                        .filter(it -> !it.status().ended())
-                        .flatMap(it -> RunDefinition.of(it).stream())
-                        .toList();
-        List<Job> jobs = new ArrayList<>();
-        image.automation()
-                .deployments()
-                .forEach((key, deployed) -> {
-                    Herd herd = image.herds().get(deployed.deployment().herd());
-                    if (herd != null) {
-                        jobs.addAll(
-                                new DeployedJobs(
+        List<RunDefinition> unfinished = unfinished(image);
+        List<Job> expected = new ArrayList<>();
+        deployments(context, image)
+                .forEach(it -> {
+                    String key = it.deployed().deployment().key();
+                    expected.addAll(
+                            it.of(byDeployment.getOrDefault(key, List.of()), unfinished, settled));
+                });
+        return new Jobs(
+                expected, runs, it -> footprints.of(context, it), context.plugins().schemes());
+    }
+
+    private static List<RunDefinition> unfinished(BarnImage image) {
+        return image.runs().values().stream()
+                .filter(it -> !it.status().ended())
+                .flatMap(it -> RunDefinition.of(it).stream())
+                .toList();
+    }
+
+    private Stream<DeployedJobs> deployments(ServiceContext context, BarnImage image) {
+        return image.automation().deployments().values().stream()
+                .flatMap(deployed ->
+                        Stream.ofNullable(image.herds().get(deployed.deployment().herd()))
+                                .map(herd ->
+                                        new DeployedJobs(
                                                 context,
                                                 triggers.get(),
                                                 footprints,
                                                 image.automation(),
                                                 herd,
-                                                deployed)
-                                        .of(byDeployment.getOrDefault(key, List.of()), unfinished));
-                    }
-                });
-        return jobs;
+                                                deployed)));
     }
 
     private void addParts(ServiceContext context, List<Job> jobs, Instant since) {
@@ -227,6 +297,9 @@ public final class StateReader {
     }
 
     private void addActivity(ServiceContext context, BarnImage image, Jobs jobs) {
+        if (jobs.all().isEmpty()) {
+            return;
+        }
         JobActivity activity =
                 new JobActivity(image, context.kernel().server(), triggers.get().partitions());
         for (RunRecord run : image.runs().values()) {

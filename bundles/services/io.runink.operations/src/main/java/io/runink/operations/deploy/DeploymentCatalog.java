@@ -2,6 +2,7 @@ package io.runink.operations.deploy;
 
 import io.runink.api.barn.Automation;
 import io.runink.api.barn.Barn;
+import io.runink.api.barn.BarnImage;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
@@ -15,11 +16,11 @@ import io.runink.api.run.QueuedRun;
 import io.runink.service.Revision;
 import io.runink.service.ServiceError;
 import io.runink.service.deploy.BackfillDetail;
-import io.runink.service.deploy.DeploymentDetail;
 import io.runink.service.deploy.DeploymentDetail.DatasetTrigger;
 import io.runink.service.deploy.DeploymentDetail.FileTrigger;
 import io.runink.service.deploy.DeploymentDetail.HookCall;
 import io.runink.service.deploy.DeploymentDetail.TriggerOutcome;
+import io.runink.service.deploy.DeploymentDetail;
 import io.runink.service.deploy.DeploymentService;
 import io.runink.servicekit.context.ServiceContext;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and describes the deployments that the caller may see. */
@@ -79,15 +81,26 @@ public final class DeploymentCatalog {
 
     /** Describes a deployment, with these backfills. */
     public DeploymentDetail describe(Deployed stored, List<BackfillDetail> backfills) {
-        return detail(RepairedOutcome.addedTo(stored, context.barn().image()), backfills);
+        return detail(stored, backfills, context.barn().image());
     }
 
-    private DeploymentDetail detail(Deployed deployed, List<BackfillDetail> backfills) {
+    /** Describes the deployments in some herds. For a user, each image is filtered anew. */
+    public List<DeploymentDetail> describeAll(Predicate<String> herds) {
+        BarnImage image = context.barn().image();
+        return image.automation().deployments().values().stream()
+                .filter(it -> herds.test(it.deployment().herd()))
+                .map(it -> detail(it, List.of(), image))
+                .toList();
+    }
+
+    private DeploymentDetail detail(
+            Deployed stored, List<BackfillDetail> backfills, BarnImage image) {
+        Deployed deployed = RepairedOutcome.addedTo(stored, image);
         Deployment deployment = deployed.deployment();
         Trigger trigger = deployment.trigger();
         Rules rules = deployment.rules();
         News news = deployed.moments().news();
-        Automation automation = context.barn().image().automation();
+        Automation automation = image.automation();
         Project project =
                 automation.projects().get(Deployment.key(deployment.herd(), deployment.project()));
         String stalled = stalled(deployment);

@@ -14,8 +14,9 @@ import io.runink.api.task.TaskPart;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecords;
-import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.DatasetWrite.Rewrite;
+import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.Periods;
 import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RecordEditor;
@@ -30,6 +31,7 @@ import io.runink.servicekit.context.StoredRuns;
 import io.runink.support.home.FileKind;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +40,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +58,8 @@ final class HistoryImport {
 
     /** Each value of a parameter has its own, so the cache must not grow with the history. */
     private static final int PIPELINES_MAX = 2000;
+
+    private static final long WEEK_NANOS = Duration.ofDays(7).toNanos();
 
     /** What a run is known to have done. */
     private enum Outcome {
@@ -70,10 +78,15 @@ final class HistoryImport {
     private record Event(
             RunGroup group, EndedRun report, Instant from, Instant until, Outcome outcome) {}
 
+    /** What the sinks and sources of a pipeline did in a run, and what that follows from. */
+    private record Analysis(
+            List<Object> basis, List<DatasetWrite> writes, List<DatasetUpdate.Read> reads) {}
+
     private final ServiceContext context;
     private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
     private final Map<String, Optional<Dag>> dags = new HashMap<>();
     private final Map<List<Object>, PipelineUse> pipelines = new HashMap<>();
+    private final Map<PipelineUse, Analysis> analyses = new HashMap<>();
 
     HistoryImport(ServiceContext context) {
         this.context = context;
@@ -86,13 +99,45 @@ final class HistoryImport {
         // An unfinished run comes first, so that it cannot be missed by ending in between.
         context.platformBarn().image().runs().values().forEach(it -> addUnfinished(it, events));
         StoredRuns runs = new StoredRuns(context);
-        runs.summarize(RunGroup.ALL).values().forEach(it -> add(it, events));
+        RunGroups groups = RunGroups.of(runs.summarize(RunGroups.ALL));
+        groups.irregular().forEach(it -> add(it, events));
         runs.summarize(FirstReleaseRuns.ALL)
                 .values()
                 .forEach(it -> add(it.group(dag(it.dag())), events));
-        events.sort(Comparator.comparing(Event::until));
-        events.forEach(this::applySafely);
+        // Only the plain runs of one week are expanded at a time.
+        for (long week : weeks(groups)) {
+            for (RunDefinition version : groups.plain().keySet()) {
+                List<RunGroup> found =
+                        groups.outlines(version, (all, it) -> all.until(it) / WEEK_NANOS == week)
+                                .toList();
+                // Without a DAG, only the records of the runs name their outputs.
+                (dag(version.dag()).isPresent()
+                                ? found
+                                : new RunGroups.Details().addTo(found, runs::find))
+                        .forEach(it -> add(it, events));
+            }
+            applyBefore(Instant.EPOCH.plusNanos((week + 1) * WEEK_NANOS), events);
+        }
+        applyBefore(Instant.MAX, events);
         return editor.records();
+    }
+
+    private static SortedSet<Long> weeks(RunGroups groups) {
+        return groups.plain().values().stream()
+                .flatMap(List::stream)
+                .flatMap(all ->
+                        IntStream.range(0, all.size()).mapToObj(it -> all.until(it) / WEEK_NANOS))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Applies and removes the events that ended before a time. */
+    private void applyBefore(Instant end, List<Event> events) {
+        Predicate<Event> due = it -> it.until().isBefore(end);
+        events.stream()
+                .filter(due)
+                .sorted(Comparator.comparing(Event::until))
+                .forEach(this::applySafely);
+        events.removeIf(due);
     }
 
     private static void addUnfinished(RunRecord run, List<Event> events) {
@@ -151,21 +196,49 @@ final class HistoryImport {
             addUnknown(event);
             return;
         }
-        RunUse use = new RunUse(pipeline(run, compiled), run.bindings(), editor.records(), _ -> "");
+        PipelineUse pipeline = pipeline(run, compiled);
+        RunUse use = new RunUse(pipeline, run.bindings(), editor.records(), _ -> "");
         List<DatasetWrite> writes = new ArrayList<>();
         TaskNode.of(use.dag())
                 .filter(it -> !it.builtIn() && !run.bindings().replaced().containsKey(it.node()))
                 .ifPresent(it -> writes.addAll(ofTask(use, it, event)));
-        RunUse.Extent extent = extent(use.dag(), event);
-        for (Node.Sink sink : use.dag().nodes(Node.Sink.class).toList()) {
-            use.write(sink, extent).filter(it -> wrote(it, event)).ifPresent(writes::add);
-        }
+        Analysis analysis = analyze(pipeline, use, event);
+        analysis.writes().stream()
+                .filter(it -> wrote(it, event))
+                .map(use::repeat)
+                .forEach(writes::add);
         if (event.report().rejected() > 0) {
             use.dag().nodes(Node.Dlq.class).forEach(it -> use.write(it).ifPresent(writes::add));
         }
-        use.reads().forEach(editor::read);
+        analysis.reads().forEach(editor::read);
         use.takeContents().forEach(editor::add);
         writes.forEach(it -> apply(it, event));
+    }
+
+    /** Most partitions find the same contents in their inputs as the one before. */
+    private Analysis analyze(PipelineUse pipeline, RunUse use, Event event) {
+        List<Object> basis =
+                List.of(
+                        use.dag().nodes(Node.Source.class).map(use::input).toList(),
+                        event.outcome(),
+                        event.group().definition().replay(),
+                        mayHaveRejected(event));
+        Analysis known = analyses.get(pipeline);
+        if (known != null && known.basis().equals(basis) && TaskNode.of(use.dag()).isEmpty()) {
+            return known;
+        }
+        RunUse.Extent extent = extent(use.dag(), event);
+        Analysis found =
+                new Analysis(
+                        basis,
+                        use.dag()
+                                .nodes(Node.Sink.class)
+                                .flatMap(it -> use.write(it, extent).stream())
+                                .toList(),
+                        use.reads());
+        use.takeContents().forEach(editor::add);
+        analyses.put(pipeline, found);
+        return found;
     }
 
     private PipelineUse pipeline(RunDefinition run, Dag compiled) {
@@ -180,6 +253,7 @@ final class HistoryImport {
         Path workspace = Path.of(run.workspace());
         if (pipelines.size() == PIPELINES_MAX) {
             pipelines.clear();
+            analyses.clear();
         }
         return pipelines.computeIfAbsent(
                 key,
@@ -220,10 +294,12 @@ final class HistoryImport {
                                         ? reread && Tables.capturesChanges(dag)
                                         : whole)
                         .collect(Collectors.toSet());
-        // Of an earlier run, not even the number of rejected rows is known.
-        boolean rejected =
-                event.report().rejected() > 0 || !event.until().equals(event.report().until());
-        return new RunUse.Extent(run.replay(), _ -> reread, deleting, _ -> rejected);
+        return new RunUse.Extent(run.replay(), _ -> reread, deleting, _ -> mayHaveRejected(event));
+    }
+
+    /** Of an earlier run, not even the number of rejected rows is known. */
+    private static boolean mayHaveRejected(Event event) {
+        return event.report().rejected() > 0 || !event.until().equals(event.report().until());
     }
 
     private static boolean wrote(DatasetWrite write, Event event) {
@@ -260,8 +336,7 @@ final class HistoryImport {
     private void addUnknown(Event event) {
         RunDefinition run = event.group().definition();
         String key = run.partition();
-        event.report()
-                .outputs()
+        outputs(event)
                 .forEach((sink, reported) -> {
                     // A report names a local file without its format.
                     String uri =
@@ -277,5 +352,18 @@ final class HistoryImport {
                                             it, Periods.of(named ? key : ""), run.scenario(), sink))
                             .ifPresent(it -> apply(it, event));
                 });
+    }
+
+    /** The outline of a plain run has no URIs. */
+    private Map<String, String> outputs(Event event) {
+        EndedRun known = event.report();
+        return known.outputs().containsValue("")
+                ? new StoredRuns(context)
+                        .find(known.run())
+                        .flatMap(run ->
+                                Optional.ofNullable(run.report()).map(it -> EndedRun.of(run, it)))
+                        .map(EndedRun::outputs)
+                        .orElse(Map.of())
+                : known.outputs();
     }
 }
