@@ -187,7 +187,8 @@ final class PartitionEvents {
                 complete(key, round, absent.stream().anyMatch(this::changedWithoutPartition));
             } else if (closed(key)) {
                 // The others have moved on, so this round will never end.
-                published.replaceAll((dataset, it) -> unselected.contains(dataset) ? it : it.without(key));
+                published.replaceAll(
+                        (dataset, it) -> unselected.contains(dataset) ? it : it.without(key));
                 forget(key);
             }
         }

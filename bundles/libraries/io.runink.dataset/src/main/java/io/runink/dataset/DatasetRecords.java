@@ -80,7 +80,7 @@ public final class DatasetRecords {
     /** Returns the fingerprint of a secret before its first recorded change; empty for none. */
     public String originalSecret(String herd, String name) {
         String key = secretKey(herd, name);
- return text(key).orElse(addedSecrets.getOrDefault(key, ""));
+        return text(key).orElse(addedSecrets.getOrDefault(key, ""));
     }
 
     static String secretKey(String herd, String name) {

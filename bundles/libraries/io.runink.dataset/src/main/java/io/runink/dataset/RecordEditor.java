@@ -41,7 +41,7 @@ public final class RecordEditor {
     public SortedMap<String, String> entries() {
         SortedMap<String, String> all = new TreeMap<>(texts);
         all.putAll(records.addedSecrets);
- records.edited.forEach((key, it) -> all.put(key, Json.text(it)));
+        records.edited.forEach((key, it) -> all.put(key, Json.text(it)));
         records.addedContents.forEach(
                 (digest, it) -> all.put(DatasetRecords.CONTENT + digest, Json.text(it)));
         all.entrySet().removeIf(it -> records.text(it.getKey()).equals(Optional.of(it.getValue())));
@@ -202,7 +202,8 @@ public final class RecordEditor {
     /** Records the fingerprint of a secret, unless an earlier one is known. */
     public void secret(DatasetUpdate.Secret secret) {
         if (records.originalSecret(secret.herd(), secret.name()).isEmpty()) {
-            records.addedSecrets.put(DatasetRecords.secretKey(secret.herd(), secret.name()), secret.fingerprint());
+            records.addedSecrets.put(
+                    DatasetRecords.secretKey(secret.herd(), secret.name()), secret.fingerprint());
         }
     }
 

@@ -261,14 +261,19 @@ final class RecordEditorTest {
     @Test
     void aRereadEndsOnlyTheEarlierLossesOfItsOwner() {
         for (String owner : List.of("east", "west")) {
-            editor.change(TABLE, new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, now, now, "r1", owner));
+            editor.change(
+                    TABLE,
+                    new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, now, now, "r1", owner));
         }
         Instant later = now.plusSeconds(1);
-        editor.change(TABLE, new DatasetChange(Cause.REREAD, Periods.NONE, later, later, "r2", "east"));
+        editor.change(
+                TABLE, new DatasetChange(Cause.REREAD, Periods.NONE, later, later, "r2", "east"));
         assertThat(record().lost("east", Periods.ALL)).isEmpty();
         assertThat(record().lost("west", Periods.ALL)).contains(now);
 
-        editor.change(TABLE, new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, later, later, "r2", "east"));
+        editor.change(
+                TABLE,
+                new DatasetChange(Cause.LOST_CHANGE, Periods.ALL, later, later, "r2", "east"));
         assertThat(record().lost("east", Periods.ALL)).contains(later);
     }
 
@@ -278,17 +283,43 @@ final class RecordEditorTest {
         complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
         complete(begin(TABLE, content("k", "email"), "", "", Rewrite.KEYS));
         now = now.plusSeconds(1);
-        WeakLayer weak = new WeakLayer(record().layers().getFirst(), List.of(), List.of(), null, false);
+        WeakLayer weak =
+                new WeakLayer(record().layers().getFirst(), List.of(), List.of(), null, false);
 
-        editor.change(TABLE, new DatasetChange(Cause.ACCEPTANCE, Periods.ALL, now, now, WeakLayer.reference(List.of(weak), rebuilt)));
+        editor.change(
+                TABLE,
+                new DatasetChange(
+                        Cause.ACCEPTANCE,
+                        Periods.ALL,
+                        now,
+                        now,
+                        WeakLayer.reference(List.of(weak), rebuilt)));
 
         assertThat(forms("email", "").contains("")).isEqualTo(!rebuilt);
         assertThat(record().inAnyVersion().layers()).hasSize(2);
     }
 
     private static Content masked(Masking method, String precision, String secret) {
-        Form form = new Form(List.of(new Form.Mask(method, precision.isEmpty() ? "k" : "", precision, secret)));
-        return new Content(Content.Kind.LISTED, List.of(new Column("email", "string", Personal.YES, false, "", List.of(form), List.of())), List.of());
+        Form form =
+                new Form(
+                        List.of(
+                                new Form.Mask(
+                                        method,
+                                        precision.isEmpty() ? "k" : "",
+                                        precision,
+                                        secret)));
+        return new Content(
+                Content.Kind.LISTED,
+                List.of(
+                        new Column(
+                                "email",
+                                "string",
+                                Personal.YES,
+                                false,
+                                "",
+                                List.of(form),
+                                List.of())),
+                List.of());
     }
 
     @ParameterizedTest
@@ -299,19 +330,25 @@ final class RecordEditorTest {
         editor.secret(new DatasetUpdate.Secret("shop", "k", "second"));
         complete(begin(TABLE, content("k", "email"), "", "", Rewrite.NONE));
         Instant later = now.plusSeconds(1);
-        editor.change(TABLE, new DatasetChange(Cause.REPLACED_SECRET, Periods.ALL, later, later, "k"));
+        editor.change(
+                TABLE, new DatasetChange(Cause.REPLACED_SECRET, Periods.ALL, later, later, "k"));
 
-        assertThat(WeakLayer.of(editor.records(), record(), masked(Masking.PSEUDONYM, "", current))).hasSize(weak ? 1 : 0);
+        assertThat(WeakLayer.of(editor.records(), record(), masked(Masking.PSEUDONYM, "", current)))
+                .hasSize(weak ? 1 : 0);
     }
 
     @Test
     void anotherPrecisionIsNotCalledWeaker() {
         complete(begin(TABLE, masked(Masking.GENERALIZE, "year", ""), "", "", Rewrite.NONE));
 
-        String problem = WeakLayer.of(editor.records(), record(), masked(Masking.GENERALIZE, "month", "")).getFirst().problem();
+        String problem =
+                WeakLayer.of(editor.records(), record(), masked(Masking.GENERALIZE, "month", ""))
+                        .getFirst()
+                        .problem();
 
         assertThat(problem).isEqualTo("have another precision in column 'email'");
-        assertThat(WeakLayer.withoutColumns(problem + ", and x in columns 'a', 'b' (advice)")).isEqualTo("have another precision, and x (advice)");
+        assertThat(WeakLayer.withoutColumns(problem + ", and x in columns 'a', 'b' (advice)"))
+                .isEqualTo("have another precision, and x (advice)");
     }
 
     @Test

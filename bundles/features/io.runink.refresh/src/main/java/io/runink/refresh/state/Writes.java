@@ -112,7 +112,7 @@ final class Writes {
     /** Returns the periods of an output in which the partitions of its pipeline have a state. */
     Periods periods(Job job, Footprint.Output output) {
         String herd = job.definition().herd();
- String scenario = job.definition().scenario();
+        String scenario = job.definition().scenario();
         return byUri.values().stream()
                 .flatMap(List::stream)
                 .filter(it ->

@@ -147,7 +147,7 @@ record RandomPipeline(
         return new DeploymentDatasets(
                 deployment(false),
                 inputs,
-                List.of(new DeploymentDatasets.Output(output, written())),
+                List.of(new DeploymentDatasets.Output(output, written(), true)),
                 List.of(),
                 Schemes.RELEASED);
     }

@@ -55,39 +55,105 @@ final class StoredRowRulesTest {
     }
 
     private static Footprint.Input input(String uri, boolean incremental) {
-        Node.Source source = new Node.Source("in", uri, "Row", true, new TreeMap<>(incremental ? Map.of("since", List.of("id")) : Map.of()));
-        return new Footprint.Input(source, uri, Schemes.RELEASED.of(uri), false, incremental, false, Footprint.Reference.NONE);
+        Node.Source source =
+                new Node.Source(
+                        "in",
+                        uri,
+                        "Row",
+                        true,
+                        new TreeMap<>(incremental ? Map.of("since", List.of("id")) : Map.of()));
+        return new Footprint.Input(
+                source,
+                uri,
+                Schemes.RELEASED.of(uri),
+                false,
+                incremental,
+                false,
+                Footprint.Reference.NONE);
     }
 
     /** Adds a job whose only run began at a time. The kind "task" is not idempotent. */
     private Job job(String name, String day, Footprint.Input input, String kind, int run) {
         boolean task = kind.endsWith("task");
         Footprint.Output output =
-                new Footprint.Output("out", DATABASE + name, !day.isEmpty() && !task,
-                        task ? WriteEffect.UNKNOWN : WriteEffect.valueOf(kind), List.of(),
+                new Footprint.Output(
+                        "out",
+                        DATABASE + name,
+                        !day.isEmpty() && !task,
+                        task ? WriteEffect.UNKNOWN : WriteEffect.valueOf(kind),
+                        List.of(),
                         kind.equals("emptying task") ? Route.EMPTIED : Route.UNKNOWN,
-                        day.isEmpty() ? null : TimeWindow.of(new PartitionKey(day), ZoneOffset.UTC));
-        Footprint footprint = new Footprint(List.of(input), List.of(output), null, kind.equals("task"), false, false, "", "", task ? input.source() : null);
-        Job job = new Job(new RunDefinition("shop", name, "", name, "/", bindings(day, ""), false), footprint, null);
+                        day.isEmpty()
+                                ? null
+                                : TimeWindow.of(new PartitionKey(day), ZoneOffset.UTC));
+        Footprint footprint =
+                new Footprint(
+                        List.of(input),
+                        List.of(output),
+                        null,
+                        kind.equals("task"),
+                        false,
+                        false,
+                        "",
+                        "",
+                        task ? input.source() : null);
+        Job job =
+                new Job(
+                        new RunDefinition("shop", name, "", name, "/", bindings(day, ""), false),
+                        footprint,
+                        null);
         run(job, run);
         jobs.add(job);
         return job;
     }
 
     private static Bindings bindings(String day, String region) {
-        return new Bindings(day, new TreeMap<>(), new TreeMap<>(region.isEmpty() ? Map.of() : Map.of("region", region)), new TreeMap<>());
+        return new Bindings(
+                day,
+                new TreeMap<>(),
+                new TreeMap<>(region.isEmpty() ? Map.of() : Map.of("region", region)),
+                new TreeMap<>());
     }
 
     private static void run(Job job, int second) {
-        EndedRun run = new EndedRun("r" + second, at(second), at(second).plusMillis(1), "", Map.of(), Map.of(), 0);
-        job.versions.addFirst(new Job.Version(
-                new RunGroup(job.definition(), run, null, Map.of(), RunGroup.NEVER, run.from(), Timeline.EMPTY, Timeline.EMPTY, Timeline.EMPTY,
-                        Timeline.EMPTY.with(new RunGroup.Period(run.from(), run.until())), IrregularReads.NONE, false),
-                job.footprint()));
+        EndedRun run =
+                new EndedRun(
+                        "r" + second,
+                        at(second),
+                        at(second).plusMillis(1),
+                        "",
+                        Map.of(),
+                        Map.of(),
+                        0);
+        job.versions.addFirst(
+                new Job.Version(
+                        new RunGroup(
+                                job.definition(),
+                                run,
+                                null,
+                                Map.of(),
+                                RunGroup.NEVER,
+                                run.from(),
+                                Timeline.EMPTY,
+                                Timeline.EMPTY,
+                                Timeline.EMPTY,
+                                Timeline.EMPTY.with(new RunGroup.Period(run.from(), run.until())),
+                                IrregularReads.NONE,
+                                false),
+                        job.footprint()));
     }
 
-    private void change(String table, DatasetChange.Cause cause, Periods periods, int second, String owner) {
-        editor.change(table(table), new DatasetChange(cause, periods, at(second), at(second), cause == DatasetChange.Cause.ERASURE ? "e1" : "r" + second, owner));
+    private void change(
+            String table, DatasetChange.Cause cause, Periods periods, int second, String owner) {
+        editor.change(
+                table(table),
+                new DatasetChange(
+                        cause,
+                        periods,
+                        at(second),
+                        at(second),
+                        cause == DatasetChange.Cause.ERASURE ? "e1" : "r" + second,
+                        owner));
     }
 
     private void erase(String table, int second) {
@@ -95,12 +161,31 @@ final class StoredRowRulesTest {
     }
 
     private void store(String table, String day, boolean masked, int second) {
-        Form form = masked ? new Form(List.of(new Form.Mask(Masking.REDACT, "", "", ""))) : Form.CLEAR;
-        Content.Column email = new Content.Column("email", "string", Content.Personal.YES, false, "", List.of(form), List.of());
+        Form form =
+                masked ? new Form(List.of(new Form.Mask(Masking.REDACT, "", "", ""))) : Form.CLEAR;
+        Content.Column email =
+                new Content.Column(
+                        "email",
+                        "string",
+                        Content.Personal.YES,
+                        false,
+                        "",
+                        List.of(form),
+                        List.of());
         String content = editor.add(new Content(Content.Kind.LISTED, List.of(email), List.of()));
         editor.complete(
-                new DatasetWrite(table(table), content, Periods.of(day), "", table, "out", List.of(), DatasetWrite.Rewrite.NONE),
-                at(second), at(second).plusMillis(1), Instant.MAX);
+                new DatasetWrite(
+                        table(table),
+                        content,
+                        Periods.of(day),
+                        "",
+                        table,
+                        "out",
+                        List.of(),
+                        DatasetWrite.Rewrite.NONE),
+                at(second),
+                at(second).plusMillis(1),
+                Instant.MAX);
     }
 
     private JobState state(String table) {
@@ -119,16 +204,24 @@ final class StoredRowRulesTest {
         "LIFT,    task,         false, false, UNCORRECTABLE"
     })
     void aPartitionThatCannotBeRepeatedCanBeAccepted(
-            DatasetChange.Cause change, String kind, boolean incremental, boolean archived, Cause expected, @TempDir Path folder) {
+            DatasetChange.Cause change,
+            String kind,
+            boolean incremental,
+            boolean archived,
+            Cause expected,
+            @TempDir Path folder) {
         String source = archived ? "csv://" + folder.resolve("in.csv") : DATABASE + "source";
         Job job = job("export", DAY, input(source, incremental), kind, 1);
         job.past = true;
         job.shared = incremental ? BookmarkUse.of(List.of(job)) : null;
-        editor.change(Dataset.of("shop", source, Schemes.RELEASED).orElseThrow(), new DatasetChange(change, Periods.ALL, at(2), at(2), "e1"));
+        editor.change(
+                Dataset.of("shop", source, Schemes.RELEASED).orElseThrow(),
+                new DatasetChange(change, Periods.ALL, at(2), at(2), "e1"));
 
         assertThat(state("export").cause()).isEqualTo(expected);
         job.accepted.add(at(3));
-        assertThat(state("export").cause()).isEqualTo(expected == Cause.REPAIR ? expected : Cause.NONE);
+        assertThat(state("export").cause())
+                .isEqualTo(expected == Cause.REPAIR ? expected : Cause.NONE);
     }
 
     @Test
@@ -161,7 +254,12 @@ final class StoredRowRulesTest {
         job("log", "", input(DATABASE + "source", true), "APPEND", 3);
         assertThat(state("log").cause()).isEqualTo(Cause.UNCORRECTABLE);
 
-        change("log", DatasetChange.Cause.REREAD, Periods.NONE, 3, DatasetChange.owner("log", bindings("", "")));
+        change(
+                "log",
+                DatasetChange.Cause.REREAD,
+                Periods.NONE,
+                3,
+                DatasetChange.owner("log", bindings("", "")));
         assertThat(state("log").cause()).isEqualTo(Cause.NONE);
     }
 
@@ -186,7 +284,14 @@ final class StoredRowRulesTest {
         job("copy", "", input(DATABASE + "source", true), "UPSERT", 1);
         List<Instant> events = new ArrayList<>();
         for (int second = 10; second < 40; second++) {
-            editor.change(table("copy"), new DatasetChange(DatasetChange.Cause.LOST_CHANGE, Periods.ALL, at(second), at(second), "19700101-0000" + second + "-00000000"));
+            editor.change(
+                    table("copy"),
+                    new DatasetChange(
+                            DatasetChange.Cause.LOST_CHANGE,
+                            Periods.ALL,
+                            at(second),
+                            at(second),
+                            "19700101-0000" + second + "-00000000"));
             events.add(MissedRows.event(state("copy").missed()).orElseThrow());
         }
 
@@ -203,14 +308,22 @@ final class StoredRowRulesTest {
         job("c", "", input(DATABASE + "b", false), "REPLACE", 4);
 
         assertThat(state("a").cause()).isEqualTo(Cause.UNMASKED);
-        assertThat(List.of(state("b"), state("c"))).allMatch(it -> it.cause() == Cause.UPSTREAM_BLOCKED && !it.pending());
+        assertThat(List.of(state("b"), state("c")))
+                .allMatch(it -> it.cause() == Cause.UPSTREAM_BLOCKED && !it.pending());
     }
 
     @Test
     void readersReceiveTheRemovalOfWeakRows() {
         job("a", "", input(DATABASE + "source", true), "UPSERT", 1);
         job("total", "", input(DATABASE + "a", false), "REPLACE", 2);
-        editor.change(table("a"), new DatasetChange(DatasetChange.Cause.ACCEPTANCE, Periods.ALL, at(3), at(3), "rebuilt 01234567"));
+        editor.change(
+                table("a"),
+                new DatasetChange(
+                        DatasetChange.Cause.ACCEPTANCE,
+                        Periods.ALL,
+                        at(3),
+                        at(3),
+                        "rebuilt 01234567"));
 
         assertThat(state("a").cause()).isEqualTo(Cause.NONE);
         assertThat(state("total").cause()).isEqualTo(Cause.REPAIR);
