@@ -218,6 +218,11 @@ public record Footprint(
             this(node, uri, partitioned, effect, columns, Route.UNKNOWN, null);
         }
 
+        /** Returns whether a task removes all of its rows before it writes it. */
+        public boolean emptied() {
+            return effect == WriteEffect.UNKNOWN && route.mirrors();
+        }
+
         /** Returns it as the output of all hours. */
         public Output always() {
             return new Output(node, uri, partitioned, effect, columns, route, null);

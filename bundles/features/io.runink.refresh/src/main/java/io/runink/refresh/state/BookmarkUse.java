@@ -30,6 +30,14 @@ record BookmarkUse(List<Job> jobs, Job latest, Instant first, Instant last, Inst
         return jobs.stream().anyMatch(it -> it.ranDuring(period));
     }
 
+    /** Returns the end of the first run that began after a time, or {@link StateRules#OPEN}. */
+    Instant buildAfter(Instant time) {
+        return jobs.stream()
+                .map(it -> it.firstBuildAfter(time))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
     /**
      * Returns the end of the first run that read all rows after a time, or {@link StateRules#OPEN}.
      */

@@ -2,7 +2,6 @@ package io.runink.refresh.state;
 
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.ErasureChanges;
-import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.Footprint;
 import io.runink.service.history.RunGroup.Period;
 import java.time.Instant;
@@ -33,6 +32,9 @@ final class Erasures {
     private final JobGraph graph;
     private final Map<Branch, Set<Deletion>> deletions = new HashMap<>();
     private final Map<Branch, String> outdated = new HashMap<>();
+
+    /** The first build after a time among the partitions that share a bookmark with a job. */
+    private final Map<List<Object>, Instant> sharedBuilds = new HashMap<>();
 
     Erasures(JobGraph graph) {
         this.graph = graph;
@@ -111,14 +113,16 @@ final class Erasures {
      */
     private Optional<MissedRows> follow(
             Branch branch, Footprint.@Nullable Input input, boolean deleted, Deletion deletion) {
-        Job job = branch.job;
         Instant at = deletion.applied();
-        if (job.built().isEmpty() || !job.firstRead().isBefore(at) || branch.history.overtaken()) {
+        if (branch.job.built().isEmpty()
+                || !branch.firstRead().isBefore(at)
+                || branch.history.overtaken()
+                || branch.onlyHasEffects()) {
             return Optional.empty();
         }
         boolean retains = retains(branch, input, deleted, deletion);
         if (at.equals(StateRules.OPEN)) {
-            if (!retains || !cleaned(branch, new Deletion(deletion.erasure(), StateRules.OPEN))) {
+            if (!retains || !cleaned(branch, deletion)) {
                 passOn(branch, deletion);
             }
             return Optional.empty();
@@ -128,41 +132,85 @@ final class Erasures {
                                 ? "it was built before erasure "
                                 : "it has read input '" + input.uri() + "' before erasure ")
                         + deletion.erasure();
+        Optional<MissedRows> missed =
+                retains
+                        ? retained(branch, input, deletion, reason)
+                        : rebuilt(branch, deletion, reason);
+        missed.ifPresent(it -> passOn(branch, new Deletion(deletion.erasure(), it.gap().until())));
+        return missed;
+    }
+
+    /** Applies a deletion to a branch whose next run removes the rows, if it can be repeated. */
+    private Optional<MissedRows> rebuilt(Branch branch, Deletion deletion, String reason) {
+        Job job = branch.job;
+        Instant at = deletion.applied();
+        if (branch.shared() != null && mirrors(branch)) {
+            // The next run of any partition reads the deletion from the change log.
+            Instant received =
+                    sharedBuilds.computeIfAbsent(
+                            List.of(job.representative(), at),
+                            _ -> job.bookmarkUse().buildAfter(at));
+            passOn(branch, new Deletion(deletion.erasure(), received));
+            if (received.equals(StateRules.OPEN) && !branch.superseded()) {
+                outdated.putIfAbsent(branch, reason);
+            }
+            return Optional.empty();
+        }
         Instant rebuilt = job.firstBuildAfter(at);
-        if (!retains) {
+        String obstacle = rebuilt.equals(StateRules.OPEN) ? job.obstacle() : "";
+        if (obstacle.isEmpty()) {
             passOn(branch, new Deletion(deletion.erasure(), rebuilt));
             if (rebuilt.equals(StateRules.OPEN)) {
                 outdated.putIfAbsent(branch, reason);
             }
             return Optional.empty();
         }
+        return cleaned(branch, deletion)
+                ? Optional.empty()
+                : Optional.of(
+                        new MissedRows(
+                                new Period(at, at),
+                                reason + " (" + obstacle + ")",
+                                false,
+                                false,
+                                rebuilt,
+                                job.acceptedAfter(at)));
+    }
+
+    /** Applies a deletion to a branch whose regular runs may leave the rows in its outputs. */
+    private Optional<MissedRows> retained(
+            Branch branch, Footprint.@Nullable Input input, Deletion deletion, String reason) {
         if (cleaned(branch, deletion)) {
             return Optional.empty();
         }
+        Job job = branch.job;
+        Instant at = deletion.applied();
         boolean reported = !job.reported.isEmpty();
+        boolean task = branch.footprint.task() != null;
         // A run may still replace a model that a retry has reused, and updates upserted totals.
         boolean reused =
                 branch.history.kept().stream()
                         .anyMatch(it ->
                                 it.written().isBefore(at)
                                         && it.mayHave(deletion.erasure(), at, input));
-        if ((reused || rebuilt.equals(StateRules.OPEN))
+        if ((reused || job.firstBuildAfter(at).equals(StateRules.OPEN))
                 && (reported
-                        || (!job.past
+                        || ((task || !job.past)
                                 && !branch.footprint.hasBookmark()
-                                && !branch.footprint.appends()))) {
+                                && !branch.footprint.appends()
+                                && job.obstacle().isEmpty()))) {
             outdated.putIfAbsent(branch, reason);
         }
-        MissedRows rows =
+        return Optional.of(
                 new MissedRows(
                         new Period(at, at),
-                        reason + ", and retains its earlier rows",
+                        reason
+                                + (task && !reported ? ", and may retain" : ", and retains")
+                                + " its earlier rows",
                         mirrors(branch) && job.shared == null,
                         false,
-                        reported ? StateRules.OPEN : job.bookmarkUse().rereadAfter(at),
-                        job.acceptedAfter(at));
-        passOn(branch, new Deletion(deletion.erasure(), rows.gap().until()));
-        return Optional.of(rows);
+                        reported ? StateRules.OPEN : branch.rereadAfter(at),
+                        job.acceptedAfter(at)));
     }
 
     /** Returns whether a regular run leaves the erased rows in the outputs of a branch. */
@@ -173,7 +221,7 @@ final class Erasures {
                     .anyMatch(it -> it.mayHave(deletion.erasure(), deletion.applied(), input));
         }
         if (branch.footprint.outputs().stream()
-                .allMatch(it -> it.effect().replaces() || it.effect() == WriteEffect.UNKNOWN)) {
+                .allMatch(it -> it.effect().replaces() || it.emptied())) {
             return false;
         }
         return !mirrors(branch)

@@ -327,7 +327,8 @@ public final class Job {
                                     .anyMatch(it -> it.partitioned() && it.effect().replaces()))) {
                 return "its bookmark has passed them";
             }
-            if (reported.isEmpty() && footprint.accumulates()) {
+            // The latest partition of a task can be repeated with a user's consent.
+            if (reported.isEmpty() && footprint.accumulates() && (past || footprint.appends())) {
                 return "it is not safe to repeat";
             }
             if (past

@@ -103,6 +103,7 @@ record OutputHistory(
                         && !output.partitioned()
                         && output.effect() != WriteEffect.REPLACE_PART
                         && (output.effect() == WriteEffect.REPLACE
+                                || output.emptied()
                                 || job.reported.contains(output.uri()))
                         && writes.writtenByLatest(output.uri());
         return new OutputHistory(
@@ -168,6 +169,7 @@ record OutputHistory(
     /** The layer of a partition also has the times of the others. */
     private static Instant oldest(Job job, Footprint.Output output, DatasetRecord record) {
         if (output.effect().replaces()
+                || output.emptied()
                 || !job.definition().partition().isEmpty()
                 || !job.reported.isEmpty()) {
             return StateRules.OPEN;
