@@ -28,11 +28,15 @@ public final class DatasetTriggers {
 
     private DatasetTriggers() {}
 
-    /** Returns whether a write fires a trigger; see {@link DatasetOverlap#reaches}. */
-    public static boolean fires(String output, String awaited, Schemes schemes) {
+    /**
+     * Returns whether a write fires a trigger; see {@link DatasetOverlap#reaches}. The {@linkplain
+     * DatasetOverlap#extent extent} of a partitioned sink fires the same triggers as its directory.
+     */
+    public static boolean fires(String written, String awaited, Schemes schemes) {
+        String output = written.endsWith("/**") ? written.replaceFirst("\\*\\*$", "") : written;
         // The leader asks this for every trigger, and most local paths need no parsing.
         boolean plain = awaited.contains(":///") && !awaited.contains("{") && !output.contains("*");
-        return firesLiterally(output, awaited)
+        return firesLiterally(written, awaited)
                 || (!plain
                         && DatasetOverlap.reaches(output, PartitionKey.pattern(awaited), schemes));
     }
