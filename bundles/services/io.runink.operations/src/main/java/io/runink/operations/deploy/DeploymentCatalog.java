@@ -84,7 +84,7 @@ public final class DeploymentCatalog {
         return detail(stored, backfills, context.barn().image());
     }
 
-    /** Describes the deployments in some herds. For a user, each image is filtered anew. */
+    /** Describes the deployments in some herds. For a user, each image is filtered again. */
     public List<DeploymentDetail> describeAll(Predicate<String> herds) {
         BarnImage image = context.barn().image();
         return image.automation().deployments().values().stream()
@@ -95,7 +95,9 @@ public final class DeploymentCatalog {
 
     private DeploymentDetail detail(
             Deployed stored, List<BackfillDetail> backfills, BarnImage image) {
-        Deployed deployed = RepairedOutcome.addedTo(stored, image);
+        Deployed deployed =
+                RepairedOutcome.addedTo(
+                        stored, image, () -> scheduling.triggers().get().partitions());
         Deployment deployment = deployed.deployment();
         Trigger trigger = deployment.trigger();
         Rules rules = deployment.rules();

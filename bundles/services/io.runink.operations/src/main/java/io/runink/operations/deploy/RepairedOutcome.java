@@ -1,9 +1,11 @@
 package io.runink.operations.deploy;
 
 import io.runink.api.barn.BarnImage;
+import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
+import io.runink.api.deploy.Partitions;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
@@ -11,6 +13,7 @@ import io.runink.api.workflow.Workflow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,18 +27,24 @@ final class RepairedOutcome {
     private RepairedOutcome() {}
 
     /** Returns the deployment with the repair of its latest outcome as a further one, if any. */
-    static Deployed addedTo(Deployed deployed, BarnImage image) {
+    static Deployed addedTo(Deployed deployed, BarnImage image, Supplier<Partitions> calendar) {
         Moments moments = deployed.moments();
         if (moments.latest().isEmpty() || !failed(moments.latest().getLast(), image)) {
             return deployed;
         }
         Moments.Decided last = moments.latest().getLast();
+        String partition =
+                recordedPartition(last, image)
+                        .or(() ->
+                                calendar.get()
+                                        .of(deployed.deployment(), last)
+                                        .map(PartitionKey::text))
+                        .orElse("");
         return attempts(deployed.deployment(), image)
                 .filter(it ->
                         it.status() == RunStatus.COMPLETED
                                 && it.started().isAfter(last.span().last()))
-                .filter(it ->
-                        partition(last, image).map(it.origin().partition()::equals).orElse(true))
+                .filter(it -> it.origin().partition().equals(partition))
                 .max(Comparator.comparing(Attempt::started))
                 .map(it ->
                         deployed.with(
@@ -53,14 +62,13 @@ final class RepairedOutcome {
                                 || (workflow != null && workflow.status() == RunStatus.FAILED)));
     }
 
-    /** Returns the partition of an outcome; empty if it is not recorded. */
-    private static Optional<String> partition(Moments.Decided outcome, BarnImage image) {
+    /** Returns the partition of an outcome's run; empty if it has no run. */
+    private static Optional<String> recordedPartition(Moments.Decided outcome, BarnImage image) {
         return Optional.ofNullable(image.runs().get(outcome.detail()))
                 .map(RunRecord::partition)
                 .or(() ->
                         Optional.ofNullable(image.automation().workflows().get(outcome.detail()))
-                                .map(it -> it.launch().origin().partition()))
-                .or(() -> Optional.of(outcome.partition()).filter(it -> !it.isEmpty()));
+                                .map(it -> it.launch().origin().partition()));
     }
 
     private static Stream<Attempt> attempts(Deployment deployment, BarnImage image) {
