@@ -3,7 +3,9 @@ package io.runink.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.Masking;
+import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Governance;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
@@ -37,8 +39,27 @@ final class StoredMaskCheckTest {
     private static final Field COUNTRY = new Field("country", "country", TEXT, false, null, null);
     private static final Field EMAIL = new Field("email", "email", TEXT, true, null, null);
 
-    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private RecordEditor editor = started(Instant.EPOCH);
     private Instant now = Instant.EPOCH;
+
+    /** Returns an editor for a home whose runs have recorded their datasets since a time. */
+    private static RecordEditor started(Instant since) {
+        RecordEditor first = new RecordEditor(BarnImage.EMPTY);
+        first.start(since);
+        return new RecordEditor(
+                new BarnImage(
+                        0,
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        Governance.NONE.withDatasets(first.entries()),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        Automation.NONE));
+    }
 
     private void write(Rewrite rewrite, Form.Mask... masks) {
         Content.Column email =
@@ -151,7 +172,7 @@ final class StoredMaskCheckTest {
                     KEYS | 9 | write to a new dataset
                     """)
     void theRemedyDependsOnWhatARefreshCanDo(Rewrite rewrite, int upgraded, String remedy) {
-        editor.start(Instant.ofEpochSecond(upgraded));
+        editor = started(Instant.ofEpochSecond(upgraded));
         write(Rewrite.NONE);
         write(rewrite, redacted(false));
 

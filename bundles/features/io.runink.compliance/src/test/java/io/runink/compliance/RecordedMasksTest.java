@@ -192,15 +192,15 @@ final class RecordedMasksTest {
     @ParameterizedTest
     @CsvSource({"email, redact, true", "'id, email', redact, true", "email, generalize, false"})
     void aKeyWithAnUnconfirmedMaskIsSearchedAndRemainsAGap(
-            String keys, String mask, boolean searched) throws IOException {
+            String keys, String mask, boolean compared) throws IOException {
         run("Guest", Map.of("subject-key", keys, AppliedMask.Stored.LABEL, "email: " + mask));
 
         var found =
                 bench.erasures()
                         .find(bench.caller(), new ErasureService.PersonQuery("42", "", "", ""));
 
-        assertThat(bench.searches.stream().anyMatch(it -> it.column().name().equals("email")))
-                .isEqualTo(searched);
+        // Other columns are searched too, but only to suggest an option.
+        assertThat(found.compared().contains("email")).isEqualTo(compared);
         assertThat(found.unsearched().toString()).contains("its subject key is masked");
     }
 }

@@ -256,7 +256,7 @@ final class SourceReferenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"legal-hold", "legalHold", "purpose", "lawfulBasis", "transfers"})
+    @CsvSource({"legal-hold", "purpose", "lawful-basis", "transfers"})
     void theReaderHasTheLabelsThatGovernTheRows(String label) throws IOException {
         workspace.with("K.java", CONTRACTS.replace("subject-key", label));
         scenario("load", MASKED + "@sink(\"csv://a.csv\")");

@@ -76,7 +76,7 @@ public record ClaimedMask(
             boolean written = false;
             boolean proven = true;
             for (DatasetRecord record : found) {
-                for (Layer layer : layers(record, uri)) {
+                for (Layer layer : record.layers(periods(record.uri(), uri))) {
                     Content content = content(records, record, layer);
                     List<Content.Column> stored = columns(content, field);
                     Optional<Form> form = weaker(stored, mask, UnaryOperator.identity());
@@ -92,13 +92,6 @@ public record ClaimedMask(
             all.add(new ClaimedMask(source, column, mask, List.copyOf(weaker), written, confirmed));
         });
         return all;
-    }
-
-    /** Rows that a user has deleted remain in the earlier versions of their table. */
-    private static List<Layer> layers(DatasetRecord record, String uri) {
-        return record.layers(periods(record.uri(), uri)).stream()
-                .filter(it -> it.equals(record.replaced()) || !WeakLayer.removed(record, it))
-                .toList();
     }
 
     /** A write that has not completed may have renamed columns already. */
@@ -157,7 +150,8 @@ public record ClaimedMask(
             return Rows.EARLIER_VERSION;
         }
         boolean imported = layer.until().isBefore(records.since().orElse(Instant.MAX));
-        if (form.isEmpty() || (layer.residual() && imported)) {
+        boolean shared = record.id().name().startsWith(DatasetRecords.SHARED);
+        if (form.isEmpty() || shared || (layer.residual() && imported)) {
             return Rows.UNTRACKED;
         }
         return layer.residual() ? Rows.LEFT_OVER : Rows.CURRENT;

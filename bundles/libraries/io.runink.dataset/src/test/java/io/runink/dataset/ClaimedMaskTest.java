@@ -3,7 +3,9 @@ package io.runink.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.Masking;
+import io.runink.api.barn.Automation;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.barn.Governance;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
@@ -25,11 +27,30 @@ final class ClaimedMaskTest {
 
     private static final String TABLE = "postgres://db:5432/dwh/public.people";
 
-    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private final RecordEditor editor = started(Instant.EPOCH);
     private Instant now = Instant.EPOCH;
 
     private boolean versioned;
     private Map<String, List<String>> options = Map.of();
+
+    /** Returns an editor for a home whose runs have recorded their datasets since a time. */
+    private static RecordEditor started(Instant since) {
+        RecordEditor first = new RecordEditor(BarnImage.EMPTY);
+        first.start(since);
+        return new RecordEditor(
+                new BarnImage(
+                        0,
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        Governance.NONE.withDatasets(first.entries()),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        Automation.NONE));
+    }
 
     /** Each mask, such as {@code generalize/2}, is one form of the column. */
     private static Content content(String column, String masks) {
@@ -191,7 +212,6 @@ final class ClaimedMaskTest {
     @CsvSource({"true, confirmed", "false, weaker"})
     void anAcceptanceEndsAContradictionOnlyAfterAllRowsWereRead(boolean rebuilt, String expected) {
         versioned = true;
-        editor.start(now);
         Content masked = content("email", "pseudonym");
         write(TABLE, content("email", "clear"), Periods.ALL, Rewrite.NONE);
         write(TABLE, masked, Periods.ALL, Rewrite.KEYS);

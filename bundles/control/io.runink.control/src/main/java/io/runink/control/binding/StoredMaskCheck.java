@@ -7,6 +7,7 @@ import io.runink.api.dag.Node;
 import io.runink.api.error.Problem;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.SubjectScope;
 import io.runink.api.scheme.Schemes;
 import io.runink.control.error.ControlError;
@@ -79,7 +80,7 @@ public record StoredMaskCheck(
                 || labels.flow().nodes().stream()
                         .filter(it -> !(it instanceof Node.Dlq))
                         .flatMap(it -> copies(labels, it, claim))
-                        .anyMatch(it -> !it.sensitive());
+                        .anyMatch(it -> ColumnMarks.inRejectedRows(it, dag.contracts()).isEmpty());
     }
 
     private boolean reachesSink(ColumnLabels labels, ClaimedMask claim) {
@@ -89,7 +90,7 @@ public record StoredMaskCheck(
 
     /** Returns the columns of a node that may have the values of a claim. */
     private static Stream<Field> copies(ColumnLabels labels, Node node, ClaimedMask claim) {
-        return labels.flow().output(node).fields().stream()
+        return labels.marked(node.name(), labels.flow().output(node)).fields().stream()
                 .filter(column ->
                         labels.origins(node, column.name()).stream()
                                 .anyMatch(it ->
