@@ -86,6 +86,9 @@ final class DatasetHistory implements GeneratedHistory {
         operator.create();
         List<ModelPipeline> roots = new ArrayList<>(pipelines(ModelPipeline::isRoot));
         Collections.shuffle(roots, random);
+        if (roots.removeIf(it -> it.trigger != null)) {
+            check("deploy");
+        }
         for (ModelPipeline root : roots) {
             check(root.partitioning == null ? operator.run(root) : operator.backfill(root, 0, 1));
         }
@@ -137,9 +140,15 @@ final class DatasetHistory implements GeneratedHistory {
                 for (int person = 0; person < ModelRows.PERSONS; person++) {
                     String hour = period.contains("T") ? period : period + "T1" + person;
                     source.rows.add(new Row(++counter, person, counter, hour));
+                    oracle.edited(part(source, source.rows.getLast()));
                 }
             }
         }
+    }
+
+    private static Part part(ModelDataset source, Row row) {
+        Partitioning calendar = source.partitioning;
+        return new Part(source, calendar == null ? "" : calendar.enclosing(row.hour()));
     }
 
     private void check(String event) throws Exception {
@@ -214,12 +223,12 @@ final class DatasetHistory implements GeneratedHistory {
     /** Runink sees the changes of a database only in a run, so a table is always loaded. */
     private String publish(ModelDataset source, Row row) throws Exception {
         store.writeSource(source);
-        Partitioning calendar = source.partitioning;
-        oracle.edited(new Part(source, calendar == null ? "" : calendar.enclosing(row.hour())));
-        if (!source.isTable() && project.oneIn(3)) {
+        oracle.edited(part(source, row));
+        ModelPipeline loader = project.loader(source);
+        if (loader.watches(source) || (!source.isTable() && project.oneIn(3))) {
             return "";
         }
-        ModelPipeline loader = project.loader(source);
+        Partitioning calendar = source.partitioning;
         if (calendar == null) {
             return ", and " + operator.run(loader);
         }
@@ -416,11 +425,10 @@ final class DatasetHistory implements GeneratedHistory {
                     .forEach(it -> Collections.addAll(command, it.group(1), it.group(2)));
             check("refresh: " + refresh.exit());
             for (ModelDataset table : project.outputs()) {
-                if (table.isKeyed()
-                        && Collections.indexOfSubList(
-                                        command, List.of("--accept", table.writer().name))
-                                > 0) {
+                if (table.retainsRows() && names(command, "--accept", table)) {
                     store.deleteObsoleteRows(table);
+                } else if (table.storage == Storage.APPEND && names(command, "--repeat", table)) {
+                    store.empty(table);
                 }
             }
             if (command.size() > 1) {
@@ -433,6 +441,10 @@ final class DatasetHistory implements GeneratedHistory {
         }
         violations.require(notCurrent().isEmpty(), Kind.NO_REMEDY, notCurrent().toString());
         oracle.excused.clear();
+    }
+
+    private static boolean names(List<String> command, String option, ModelDataset table) {
+        return Collections.indexOfSubList(command, List.of(option, table.writer().name)) > 0;
     }
 
     /** Without a dead-letter queue, only a correction in the source delivers a row again. */
@@ -457,7 +469,15 @@ final class DatasetHistory implements GeneratedHistory {
 
     private void certify() throws Exception {
         for (ModelDataset source : project.sources()) {
-            source.rows.removeIf(it -> it.person() == ModelRows.ERASED);
+            List<Row> erased =
+                    source.rows.stream().filter(it -> it.person() == ModelRows.ERASED).toList();
+            for (Row row : erased) {
+                source.rows.remove(row);
+                // A server could see the changes of several files separately.
+                if (project.loader(source).watches(source)) {
+                    check("remove " + row + publish(source, row));
+                }
+            }
             store.writeSource(source);
         }
         violations.event = "certify";

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Compares the runs, states and stored rows of a {@link DatasetHistory} with its model. */
@@ -102,6 +103,8 @@ final class DatasetOracle {
     /** Notes that an event has edited a source. */
     void edited(Part source) {
         changed.put(source, clock);
+        triggered(source).forEach(owed::add);
+        triggered(source).forEach(permitted::add);
         if (source.dataset().rows.stream().anyMatch(it -> it.amount() < 0)) {
             rejecting.add(source.dataset());
         }
@@ -250,6 +253,7 @@ final class DatasetOracle {
         Partitioning calendar = job.pipeline().partitioning;
         return (calendar == null || calendar.start(job.partition()).isBefore(project.created))
                 && job.pipeline().inputs().stream()
+                        .filter(input -> input.dataset().branch != null)
                         .allMatch(input ->
                                 next.rows().keySet().stream()
                                         .anyMatch(it -> it.dataset().equals(input.dataset())));
@@ -262,7 +266,7 @@ final class DatasetOracle {
         written(next, false).flatMap(this::triggered).forEach(permitted::add);
         for (Run run : next.runs()) {
             violations.require(
-                    !run.trigger().equals("dataset")
+                    !Set.of("dataset", "file").contains(run.trigger())
                             || run.job().pipeline().required != null
                             || permitted.contains(run.job()),
                     Kind.NEEDLESS_TRIGGER,
@@ -317,8 +321,14 @@ final class DatasetOracle {
             violations.require(false, Kind.NO_STATE, part.toString());
         } else if (isCurrent(part)) {
             List<String> stored = new ArrayList<>(last.rows().getOrDefault(part, List.of()));
-            stored.removeIf(it -> it.startsWith(ProjectStore.CLOSED));
             List<String> rebuilt = model.rebuild(part);
+            if (part.dataset().storage == ModelDataset.Storage.APPEND) {
+                // A log has every version that it has received, and may have one repeatedly.
+                stored = new ArrayList<>(new TreeSet<>(stored));
+                stored.removeIf(it -> !rebuilt.contains(it) && model.mayRetain(part.dataset(), it));
+            }
+            stored.removeIf(it ->
+                    it.startsWith(ProjectStore.CLOSED) && model.mayRetain(part.dataset(), it));
             violations.require(
                     stored.equals(rebuilt),
                     Kind.FALSELY_CURRENT,

@@ -33,6 +33,11 @@ final class GeneratedProject {
     /** dbt takes several seconds for each run. */
     private static final int SEEDS_PER_DBT = 50;
 
+    /** A server polls files once a second, so only some loads have a file trigger. */
+    private static final int SEEDS_PER_FILE_TRIGGER = 8;
+
+    private static final int SEEDS_PER_LOG = 10;
+
     /** Omits what release 1.1.0 lacks, so that the test can show the faults of that release. */
     static final boolean RELEASED = Boolean.getBoolean("datasets.released");
 
@@ -76,6 +81,38 @@ final class GeneratedProject {
         }
         for (int i = 2 + random.nextInt(2); i > 0; i--) {
             reader(pick(List.of(Kind.COPY, Kind.INCREMENTAL, Kind.QUERY, Kind.QUERY, Kind.TASK)));
+        }
+        if (seed % SEEDS_PER_FILE_TRIGGER == 5 && !RELEASED) {
+            watchFiles();
+        }
+        if (seed % SEEDS_PER_LOG == 3 && !RELEASED) {
+            appendToLogs();
+        }
+    }
+
+    /** Lets the files of its first source trigger each load. */
+    private void watchFiles() {
+        for (ModelPipeline pipeline : pipelines) {
+            Input input = pipeline.inputs().getFirst();
+            if (pipeline.kind == Kind.LOAD
+                    && Objects.equals(input.dataset().partitioning, pipeline.partitioning)) {
+                pipeline.trigger = input;
+            }
+        }
+    }
+
+    /** Appends the new rows of a table to a log, and those of the log to a second one. */
+    private void appendToLogs() {
+        List<ModelDataset> tables =
+                outputs().stream()
+                        .filter(it -> it.isTable() && it.partitioning == null)
+                        .filter(it -> it.storage != Storage.HISTORY)
+                        .toList();
+        for (int i = 0; i < 2 && !tables.isEmpty(); i++) {
+            ModelPipeline pipeline = pipeline(Kind.INCREMENTAL, null);
+            Input input = input(pipeline, i == 0 ? pick(tables) : datasets.getLast());
+            trigger(pipeline, List.of(input));
+            output(new Branch(pipeline, List.of(input), false), Storage.APPEND);
         }
     }
 

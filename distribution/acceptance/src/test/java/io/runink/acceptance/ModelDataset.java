@@ -13,6 +13,7 @@ final class ModelDataset {
     enum Storage {
         FILE,
         REPLACE,
+        APPEND,
         UPSERT,
         MERGE,
         HISTORY
@@ -92,7 +93,8 @@ final class ModelDataset {
         return storage == Storage.MERGE || storage == Storage.HISTORY;
     }
 
-    boolean isKeyed() {
+    /** Whether a run leaves rows that a rebuild would not have. */
+    boolean retainsRows() {
         return isTable() && storage != Storage.REPLACE;
     }
 

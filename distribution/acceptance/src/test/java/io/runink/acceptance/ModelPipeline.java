@@ -67,6 +67,10 @@ final class ModelPipeline {
         return kind == Kind.LOAD || kind == Kind.CAPTURE;
     }
 
+    boolean watches(ModelDataset source) {
+        return trigger != null && trigger.dataset().equals(source);
+    }
+
     boolean isTask() {
         return kind == Kind.TASK || kind == Kind.DBT;
     }

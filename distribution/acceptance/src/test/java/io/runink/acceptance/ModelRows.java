@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -75,7 +76,8 @@ final class ModelRows {
 
     /** Returns a row as its source has it. */
     String text(Row row) {
-        return new Values(row.id(), personal(row, "", "", ""), row.amount(), row.hour()).text();
+        return new Values(row.id(), personal(row.person(), "", "", ""), row.amount(), row.hour())
+                .text();
     }
 
     /**
@@ -84,6 +86,17 @@ final class ModelRows {
      */
     List<String> rebuild(Part part) {
         return compute(part).map(Values::text).sorted().toList();
+    }
+
+    /**
+     * Returns whether a log or a history may retain a row that a rebuild lacks. It must have the
+     * current masks, and must not belong to an erased person.
+     */
+    boolean mayRetain(ModelDataset dataset, String row) {
+        return dataset.isTotal()
+                || IntStream.range(0, PERSONS)
+                        .filter(it -> !suppressed || it != ERASED)
+                        .anyMatch(it -> row.contains(masked(it, dataset.origin())));
     }
 
     /** Returns the existing partitions that a reader's partition reads. */
@@ -129,17 +142,21 @@ final class ModelRows {
                 .map(it ->
                         new Values(
                                 it.id(),
-                                personal(it, project.keyMask, source.emailMask, source.phoneMask),
+                                masked(it.person(), source),
                                 Math.abs(it.amount()),
                                 it.hour()));
     }
 
-    private String personal(Row row, String keyMask, String emailMask, String phoneMask) {
+    private String masked(int person, ModelDataset source) {
+        return personal(person, project.keyMask, source.emailMask, source.phoneMask);
+    }
+
+    private String personal(int person, String keyMask, String emailMask, String phoneMask) {
         return String.join(
                 ",",
-                mask(marker("key", row.person()), keyMask),
-                mask(marker("email", row.person()), emailMask),
-                mask(marker("phone", row.person()), phoneMask));
+                mask(marker("key", person), keyMask),
+                mask(marker("email", person), emailMask),
+                mask(marker("phone", person), phoneMask));
     }
 
     private String mask(String value, String mask) {

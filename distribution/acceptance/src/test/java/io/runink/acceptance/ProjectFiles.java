@@ -181,7 +181,9 @@ record ProjectFiles(
                                         calendar.zone()));
             }
         }
-        if (trigger != null) {
+        if (trigger != null && pipeline.isRoot()) {
+            tags.add("@on(file=\"%s\", settled=0s)".formatted(uri(trigger.dataset(), 0, "*")));
+        } else if (trigger != null) {
             tags.add(
                     "@on(dataset=\"%s\"%s)"
                             .formatted(

@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -112,7 +113,9 @@ final class ProjectStore implements AutoCloseable {
         }
         Path file = files.folder().resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        // A file trigger must not see a partial file.
+        Path hidden = Files.writeString(file.resolveSibling(".writing"), text);
+        Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE);
         return true;
     }
 
@@ -129,6 +132,14 @@ final class ProjectStore implements AutoCloseable {
 
     /** Deletes what a refresh cannot correct: earlier versions, and keys that no longer exist. */
     void deleteObsoleteRows(ModelDataset table) throws SQLException {
+        if (table.storage == Storage.APPEND) {
+            String rows = String.join("', '", model.rebuild(new Part(table, "")));
+            execute(
+                    warehouse,
+                    "DELETE FROM %s WHERE concat_ws(',', %s) NOT IN ('%s')"
+                            .formatted(table, columns(table), rows));
+            return;
+        }
         String ids =
                 model.rebuild(new Part(table, "")).stream()
                         .map(it -> ", " + it.substring(0, it.indexOf(',')))
@@ -142,6 +153,14 @@ final class ProjectStore implements AutoCloseable {
                                 table.storage == Storage.HISTORY
                                         ? " OR valid_to IS NOT NULL"
                                         : ""));
+    }
+
+    void empty(ModelDataset table) throws SQLException {
+        execute(warehouse, "DELETE FROM " + table);
+    }
+
+    private static String columns(ModelDataset table) {
+        return table.isTotal() ? "id,amount" : ModelRows.COLUMNS;
     }
 
     /** Returns the sorted rows of every partition that exists. */
@@ -165,7 +184,7 @@ final class ProjectStore implements AutoCloseable {
     }
 
     private Map<String, List<String>> readTable(ModelDataset table) throws SQLException {
-        String columns = table.isTotal() ? "id,amount" : ModelRows.COLUMNS;
+        String columns = columns(table);
         String query =
                 "SELECT %s || concat_ws(',', %s) FROM %s ORDER BY 1"
                         .formatted(
