@@ -38,7 +38,7 @@ public record PartitionKey(String text) {
     private static final int DAY_CHARS = 10;
     private static final int HOUR_CHARS = 13;
 
-    /** The largest offset of a placeholder, with room for the partitions that it skips. */
+    /** The largest offset of a placeholder, plus a margin for the partitions that it skips. */
     private static final int REACH = 1_001;
 
     /** The default for tests and audits. It is an hour, so it fills every placeholder. */

@@ -225,8 +225,8 @@ public record News(
     }
 
     /**
-     * What a deployment's trigger events mean for its partitions, and what its triggered runs wait
-     * for. Immutable, and of bounded size.
+     * The partitions that a deployment's trigger events concern, and the inputs that its triggered
+     * runs wait for. Immutable, and of bounded size.
      *
      * @param changes the writes that have yet to be compared with its sources, oldest first
      * @param published for each awaited dataset, the partitions that wait for the other datasets

@@ -60,7 +60,7 @@ public interface Triggers {
         return due(deployed, open, files, now);
     }
 
-    /** Answers the questions about a deployment's inputs that its trigger events raise. */
+    /** Describes a deployment's datasets for the evaluation of its trigger events. */
     interface TriggerInputs {
 
         /** Returns whether a source may read a dataset. */
@@ -90,6 +90,9 @@ public interface Triggers {
          * @param partition empty if the deployment has none
          */
         Optional<String> missing(String partition);
+
+        /** Returns whether a second run of a partition would append its rows again. */
+        boolean appends();
 
         /** Returns whether a partition has an unfinished run, even of a user or a backfill. */
         boolean running(PartitionKey partition);

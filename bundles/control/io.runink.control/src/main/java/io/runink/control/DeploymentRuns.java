@@ -171,7 +171,6 @@ record DeploymentRuns(
     }
 
     private RunRequest request(Deployment deployment) {
-
         return RunRequest.builder(
                         dags.apply(deployment.dagDigest()), Path.of(deployment.workspace()))
                 .inputs(deployment.inputs())

@@ -9,6 +9,7 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Deployments;
+import io.runink.api.deploy.Due;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News.Backlog;
 import io.runink.api.deploy.Partition;
@@ -427,6 +428,30 @@ final class TriggerInputsTest {
                                         false)))
                 .hasSize(4)
                 .doesNotContain(TODAY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "store://db:5000/mart, 2026-12-04, true, false",
+        "store://db:5000/mart, 2026-12-04, false, true",
+        "store://db:5000/mart, 2026-12-05, true, true",
+        "csv://out/{day}.csv, 2026-12-04, true, true"
+    })
+    void noEventAppendsAPastPartitionAgain(String sink, String day, boolean built, boolean runs) {
+        Deployment mart =
+                deployment("mart", on(TABLE, "UTC"), Partition.DAY, TABLE, "", sink, false);
+        deploy(mart);
+        complete("mart", built ? day : "2026-12-01");
+        Deployed it =
+                Objects.requireNonNull(barn.image().automation().deployments().get(mart.key()));
+        TimeWindow hours = TimeWindow.of(new PartitionKey(day), ZoneOffset.UTC);
+        Backlog backlog =
+                Backlog.EMPTY.with(
+                        new Backlog.Change(TABLE, TABLE, "r", hours, hours, true, List.of()));
+        it = it.with(it.moments().news(it.moments().news().backlog(backlog)));
+        Due due = triggers.due(it, List.of(), Map.of(), inputs.of(mart, barn.image()), NOON);
+        assertThat(due.start() != null).isEqualTo(runs);
+        assertThat(due.moments().news().backlog()).isNull();
     }
 
     private Set<PartitionKey> available(Deployment reader) {

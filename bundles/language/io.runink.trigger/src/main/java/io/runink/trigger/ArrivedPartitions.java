@@ -33,13 +33,13 @@ record ArrivedPartitions(
 
     private static final int MONTH_CHARS = "2026-01".length();
 
-    /** The entries beside the digests, for the components of {@link Known}. */
+    /** The entries in addition to the digests, for the components of {@link Known}. */
     private static final String MAPPING = "mapping";
 
     private static final String UNTIL = "until";
 
     /**
-     * What has been consumed.
+     * The files that have been consumed.
      *
      * @param digests empty if there are none for this mapping of files to partitions
      * @param until the latest modification time

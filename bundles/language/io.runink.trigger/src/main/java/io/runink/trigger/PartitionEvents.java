@@ -70,6 +70,7 @@ final class PartitionEvents {
         if (events.unit != Partition.NONE) {
             events.completeRounds();
             events.trigger.arrivals().forEach(it -> events.receive(it, files.get(it.uri())));
+            events.due.replaceAll((_, keys) -> events.withoutDuplicates(keys));
         }
         moments =
                 moments.news(
@@ -122,6 +123,14 @@ final class PartitionEvents {
     /** Returns whether a partition is over and has been built. */
     private boolean closed(PartitionKey key) {
         return deployed.complete().contains(key) && key.text().compareTo(at(now).text()) < 0;
+    }
+
+    /**
+     * Omits the closed partitions of a deployment that appends. Their states become outdated, and a
+     * refresh asks for consent before it repeats them.
+     */
+    private PartitionSet withoutDuplicates(PartitionSet keys) {
+        return inputs.appends() ? with(null, keys.keys().filter(it -> !closed(it)).toList()) : keys;
     }
 
     private static PartitionSet with(@Nullable PartitionSet set, List<PartitionKey> keys) {

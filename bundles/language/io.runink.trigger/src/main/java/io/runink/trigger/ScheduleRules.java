@@ -149,7 +149,21 @@ final class ScheduleRules {
         if (rules.overlap() == Overlap.SKIP && !rivals(moment).isEmpty()) {
             return skipped(moments, Span.of(moment), Reason.OVERLAP, earlier(), cause);
         }
+        Instant waiting = moments.waiting();
+        // A run that lacks an input keeps its time, or frequent events would postpone its alert.
+        if (waiting != null
+                && !cause.isEmpty()
+                && rules.expires() == null
+                && partition(waiting).equals(partition(moment))
+                && partitions != null
+                && partitions.missing(moments).isPresent()) {
+            return moments.waiting(waiting, cause);
+        }
         return givenUp(moments, Reason.OVERLAP, earlier()).waiting(moment, cause);
+    }
+
+    private String partition(Instant moment) {
+        return PartitionCalendar.of(deployment).map(it -> it.at(moment).text()).orElse("");
     }
 
     /**
@@ -157,8 +171,7 @@ final class ScheduleRules {
      * run of another partition that an event has determined.
      */
     private List<String> rivals(Instant moment) {
-        String partition =
-                PartitionCalendar.of(deployment).map(it -> it.at(moment).text()).orElse("");
+        String partition = partition(moment);
         return open.stream()
                 .filter(it ->
                         it.moment().equals(partition) || PartitionKey.parse(it.moment()).isEmpty())

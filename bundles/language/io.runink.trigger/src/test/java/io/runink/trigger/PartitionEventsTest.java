@@ -378,6 +378,10 @@ final class PartitionEventsTest implements TriggerInputs {
         lacking.add("");
         write(RAW, "2026-12-05", true);
         assertThat(drain()).isEmpty();
+        Instant first = deployed.moments().waiting();
+        write(RAW, "2026-12-06", true);
+        assertThat(drain()).isEmpty();
+        assertThat(deployed.moments().waiting()).as("its deadline stays").isEqualTo(first);
         assertThat(deployed.moments().news().knownBacklog().reasons()).containsOnlyKeys("");
         lacking.clear();
         assertThat(drain()).containsExactly("");
@@ -575,6 +579,11 @@ final class PartitionEventsTest implements TriggerInputs {
     @Override
     public Optional<String> missing(String partition) {
         return Optional.of("an input").filter(_ -> lacking.contains(partition));
+    }
+
+    @Override
+    public boolean appends() {
+        return false;
     }
 
     @Override

@@ -52,8 +52,8 @@ public final class DeploymentInputs {
     }
 
     /**
-     * Returns the inputs at one moment. A deployment that cannot run as configured has none, so
-     * that its events lead to runs, whose refusals report the problem.
+     * Returns the inputs in one image. A deployment that cannot run as configured has none, so that
+     * its events lead to runs, whose refusals report the problem.
      */
     public TriggerInputs of(Deployment deployment, BarnImage image) {
         SortedMap<String, Deployed> all = image.automation().deployments();
@@ -146,6 +146,11 @@ public final class DeploymentInputs {
                     .filter(it -> !recorded(it, image, datasets.schemes()))
                     .findFirst()
                     .map(it -> it.text(datasets.deployment().herd()));
+        }
+
+        @Override
+        public boolean appends() {
+            return datasets.outputs().stream().anyMatch(DeploymentDatasets.Output::appends);
         }
 
         @Override

@@ -42,7 +42,6 @@ record ScheduleChange(
         }
         PartitionKey first = skipped.getFirst();
         PartitionKey last = skipped.getLast();
-
         boolean partly =
                 known != null
                         && known.deployment().rules().partition() != planned.rules().partition()
@@ -69,7 +68,6 @@ record ScheduleChange(
     }
 
     List<PartitionKey> skipped() {
-
         Partition unit = planned.rules().partition();
         if (unit == Partition.NONE
                 || !planned.trigger().clock()

@@ -48,7 +48,6 @@ public record TriggerReview(
 
     /** Returns the reviews by name. */
     public Map<String, Deployments.Review> of(List<Deployment> planned, Set<String> removed) {
-
         Map<String, Deployed> all = new TreeMap<>(stored);
         removed.forEach(it -> all.remove(Deployment.key(herd.name(), it)));
         for (Deployment it : planned) {
@@ -197,7 +196,7 @@ public record TriggerReview(
 
     private static Problem zones(
             Deployment deployment, String dataset, ZoneId other, boolean named) {
-        // An option replaces the whole trigger, and '--in' is not one by itself.
+        // An option replaces the whole trigger, and '--in' alone is not a trigger.
         return ControlError.ZONES_DIFFER.problem(
                 "the partitions of deployment '%s' are in %s, but those of '%s' are in %s, and %s"
                         .formatted(

@@ -20,6 +20,7 @@ import io.runink.api.plugin.Plugins;
 import io.runink.api.run.Bindings;
 import io.runink.api.scenario.WorkflowStep;
 import io.runink.api.scheme.Schemes;
+import io.runink.api.table.Tables;
 import io.runink.support.run.DatasetTriggers;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -70,8 +71,14 @@ public record DeploymentDatasets(
      * A dataset that a sink writes, or that a task declares.
      *
      * @param keyed whether the names of a run's files can show their partitions
+     * @param appends whether a second run of a partition adds its rows again
      */
-    public record Output(String uri, Window window, boolean keyed) {
+    public record Output(String uri, Window window, boolean keyed, boolean appends) {
+
+        /** Creates an output that is not known to append, such as that of a task. */
+        public Output(String uri, Window window, boolean keyed) {
+            this(uri, window, keyed, false);
+        }
 
         /** Returns a URI for the dataset of all partitions. */
         public String pattern() {
@@ -124,7 +131,9 @@ public record DeploymentDatasets(
                                     keyed(uri)
                                             || (sink.appends()
                                                     && sink.options().containsKey("partition")
-                                                    && DatasetUri.file(uri).isPresent())));
+                                                    && DatasetUri.file(uri).isPresent()),
+                                    !Tables.keyed(sink)
+                                            && DatasetTriggers.onlyAdds(sink, plugins)));
                 }
             }
         }
@@ -316,7 +325,6 @@ public record DeploymentDatasets(
      */
     public List<PartitionKey> partitions(Trigger.Arrival arrival, String file) {
         List<Input> local = inputs.stream().filter(Input::local).toList();
-
         List<PartitionKey> read =
                 local.stream()
                         .flatMap(it -> partitions(it, Path.of(file)).stream())

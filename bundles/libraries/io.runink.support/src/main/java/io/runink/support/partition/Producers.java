@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the deployments that produce the inputs of another, and what they have yet to produce. An
- * instance caches its results, so it describes one moment.
+ * instance caches its results, so it describes one image of the Barn.
  */
 public final class Producers {
 
@@ -71,7 +71,7 @@ public final class Producers {
     /**
      * An input that has not been produced.
      *
-     * @param producer null if another system delivers it
+     * @param producer null if an external system delivers it
      * @param partition the producer's first missing partition; empty if any run will do
      */
     public record Missing(String uri, @Nullable Producer producer, String partition) {

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -30,8 +32,8 @@ import java.util.stream.Collectors;
  * datasets both use this definition.
  *
  * @param placeholders those that select the rows; the window extends from the earliest to the
- *     latest. Without any, it is the partition itself. Beside a shorter unit, one without an offset
- *     only marks the start, as in a month to date
+ *     latest. Without any, it is the partition itself. Next to a shorter unit, one without an
+ *     offset only marks the start, as in a month to date
  * @param named whether they are in the dataset's URI. Names match by their keys, whereas rows of a
  *     shared dataset match by their instants
  */
@@ -54,6 +56,12 @@ public record Window(List<String> placeholders, boolean named) {
     private static final Pattern COMPARED =
             Pattern.compile("(?i)([<>=]|\\b(?:between|in|like)\\b)[\\w\\s(]*['\"]\\{(hour|day)");
 
+    /** A placeholder without an offset that is the whole value of a column, and its name. */
+    private static final Pattern LABEL =
+            Pattern.compile(
+                    "(?i)(?<=\\bselect|,)\\s*(?:(?:\\w+\\s+)?'\\{(?:hour|day|month)}'(?:::\\w+)?"
+                            + "|cast\\('\\{(?:hour|day|month)}' as \\w+\\))\\s+as\\s+\"?(\\w+)");
+
     /** Stands for the partition, whatever its unit. */
     private static final String PARTITION = "{partition}";
 
@@ -72,19 +80,19 @@ public record Window(List<String> placeholders, boolean named) {
      * @param uri the source's URI or one that its task declares, also unfilled
      */
     public static Window read(Dag dag, Node source, String uri) {
-        List<String> texts = selectors(dag, source, Edge::from, Edge::to);
+        List<String> texts = selectors(dag, source, Edge::from, Edge::to, Window::withoutLabels);
         return of(uri, texts, texts.stream().anyMatch(it -> COMPARED.matcher(it).find()));
     }
 
     /** Like {@link #read}, for a sink or a task's output. Here, the nodes before it count. */
     public static Window written(Dag dag, Node sink, String uri) {
-        return of(uri, selectors(dag, sink, Edge::to, Edge::from), sink.appends());
+        return of(uri, selectors(dag, sink, Edge::to, Edge::from, it -> it), sink.appends());
     }
 
     /**
      * Returns the window of a node.
      *
-     * @param part whether the texts may select a part of the period that the URI names
+     * @param part whether the expressions may select a part of the period that the URI names
      */
     private static Window of(String uri, List<String> texts, boolean part) {
         List<String> all = PartitionKey.placeholders(uri);
@@ -117,14 +125,18 @@ public record Window(List<String> placeholders, boolean named) {
         return PartitionKey.SAMPLE.fill(placeholder).length();
     }
 
-    /** Returns a node's options if they have placeholders, or else the texts in one direction. */
+    /** Returns a node's options if they have placeholders, and else adds those in one direction. */
     private static List<String> selectors(
-            Dag dag, Node start, Function<Edge, String> near, Function<Edge, String> far) {
+            Dag dag,
+            Node start,
+            Function<Edge, String> near,
+            Function<Edge, String> far,
+            UnaryOperator<List<String>> relevant) {
         List<String> own = Placeholders.besideUri(start);
-        if (selecting(own).selects()) {
-            return own;
+        if (selecting(relevant.apply(own)).selects()) {
+            return relevant.apply(own);
         }
-        List<String> texts = new ArrayList<>();
+        List<String> texts = new ArrayList<>(own);
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(start.name()));
         while (!open.isEmpty()) {
@@ -137,13 +149,45 @@ public record Window(List<String> placeholders, boolean named) {
                 Node next = dag.node(far.apply(edge));
                 if ((next instanceof Node.Step || next instanceof Node.Source)
                         && seen.add(next.name())) {
-                    texts.addAll(Placeholders.besideUri(next));
+                    texts.addAll(expressions(next));
                     texts.add(Placeholders.uri(next));
                     open.add(next.name());
                 }
             }
         }
-        return texts;
+        return relevant.apply(texts);
+    }
+
+    /** Returns the strings of a node, with derived columns in the form of a select list. */
+    private static List<String> expressions(Node node) {
+        if (node instanceof Node.Step step
+                && step.work() instanceof Node.Work.Plug plug
+                && plug.step().equals("derive")) {
+            return plug.parameters().entrySet().stream()
+                    .flatMap(it ->
+                            it.getValue().stream()
+                                    .map(value ->
+                                            it.getKey().equals("set")
+                                                    ? value
+                                                    : "select " + value + " as " + it.getKey()))
+                    .toList();
+        }
+        return Placeholders.besideUri(node);
+    }
+
+    /** A column with the partition's key selects no rows, unless another expression uses it. */
+    private static List<String> withoutLabels(List<String> texts) {
+        String all = String.join("\n", texts).replaceAll("\\{[^}]*}", "");
+        Function<MatchResult, String> kept =
+                label ->
+                        Pattern.compile("(?i)\\b" + label.group(1) + "\\b")
+                                                .matcher(all)
+                                                .results()
+                                                .count()
+                                        > 1
+                                ? Matcher.quoteReplacement(label.group())
+                                : "";
+        return texts.stream().map(it -> LABEL.matcher(it).replaceAll(kept)).toList();
     }
 
     /** Without an upper bound, the rows extend to those of the partition itself. */

@@ -104,7 +104,7 @@ public record DatasetEvents(
         return all;
     }
 
-    /** Once a schedule has decided a time, the states of datasets find later gaps by themselves. */
+    /** Once a schedule has decided a time, the states of datasets reveal any later gap. */
     private static void redeployed(
             Deployment next, BarnImage image, Map<String, UnaryOperator<Moments>> edits) {
         Deployed before = image.automation().deployments().get(next.key());
@@ -143,7 +143,7 @@ public record DatasetEvents(
         return news;
     }
 
-    /** Whoever starts a run of a deployment, it does the work of the triggered run that waits. */
+    /** Any run of a deployment, even a manual one, does the work of the waiting triggered run. */
     private static void opened(
             String herd,
             @Nullable RunOrigin origin,
