@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What rows contain. It names no dataset, so that equal contents are stored once.
+ * Describes the columns of rows. It names no dataset, so that equal contents are stored once.
  *
  * @param labels the protection that contracts require of the columns
  * @param was the previous names of columns, by their present names. A table renames such a column

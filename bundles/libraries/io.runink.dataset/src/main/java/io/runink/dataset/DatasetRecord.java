@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Runink knows about one dataset. Immutable.
+ * The known rows, readers and changes of one dataset. Immutable.
  *
  * @param layers the rows that Runink has written, least recently written first; empty for a source
  * @param readers the sources and tasks whose runs have read it

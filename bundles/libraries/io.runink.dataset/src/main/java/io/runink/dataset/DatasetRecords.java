@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * The dataset records of all herds at one revision. The Barn stores them as text, which is parsed
- * on demand. Callers must check what a user may see. Not thread-safe.
+ * when needed. Callers must check what a user may see. Not thread-safe.
  */
 public final class DatasetRecords {
 

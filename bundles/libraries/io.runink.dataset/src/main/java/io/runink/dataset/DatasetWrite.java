@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one run writes to a dataset. See {@link Layer} for the other components.
+ * The rows that one run writes to a dataset. See {@link Layer} for the other components.
  *
  * @param versioned whether the dataset keeps the rows that are replaced in its earlier versions
  */

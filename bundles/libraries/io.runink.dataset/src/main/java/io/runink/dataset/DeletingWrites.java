@@ -97,6 +97,8 @@ public final class DeletingWrites {
     public static boolean empties(TaskNode task, String uri) {
         return task.option("file")
                 .or(() -> task.option("query"))
+                // A script that reads the table may write its earlier rows again.
+                .filter(_ -> !task.values(TaskNode.READS).contains(uri))
                 .filter(it -> empties(it, uri))
                 .isPresent();
     }

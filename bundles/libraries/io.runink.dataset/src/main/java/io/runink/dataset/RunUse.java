@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What one run reads and writes. Running agents and the import both use it. Not thread-safe. */
+/** The reads and writes of one run. Running agents and the import both use it. Not thread-safe. */
 public final class RunUse {
 
     private final PipelineUse pipeline;
@@ -224,7 +224,7 @@ public final class RunUse {
                 : written(sink, sink.uri());
     }
 
-    /** Returns the period that the finest placeholder in a text denotes; all if there is none. */
+    /** Returns the period of the finest placeholder in a string, or else all periods. */
     Periods named(String text) {
         return named.computeIfAbsent(
                 PartitionKey.placeholders(text),

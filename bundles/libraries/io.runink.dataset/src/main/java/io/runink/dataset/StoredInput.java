@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the records say about the rows that a source or task reads.
+ * The recorded contents of the rows that a source or task reads.
  *
  * @param written the content of the rows that Runink has written there
  * @param certain whether those are known to be the same dataset, so that their masks apply

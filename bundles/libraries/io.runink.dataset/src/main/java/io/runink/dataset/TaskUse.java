@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a task reads and writes, by its declarations and its parts. Its outputs inherit the columns
- * of its inputs. Not thread-safe.
+ * The reads and writes of a task, by its declarations and its parts. Its outputs inherit the
+ * columns of its inputs. Not thread-safe.
  */
 public final class TaskUse {
 

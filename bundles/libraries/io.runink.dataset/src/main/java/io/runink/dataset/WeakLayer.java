@@ -171,7 +171,7 @@ public record WeakLayer(
                 .map(it -> new WeakLayer(layer.in(it), weaker, rekeyed, acceptance, imprecise));
     }
 
-    /** Removes the names of columns from a text that contains a {@link #problem}. */
+    /** Removes the names of columns from a string that contains a {@link #problem}. */
     public static String withoutColumns(String text) {
         return COLUMNS.matcher(text).replaceAll("");
     }

@@ -72,6 +72,23 @@ final class RecordEditorTest {
         editor.complete(write, now, now, Instant.MAX);
     }
 
+    private BarnImage stored() {
+        BarnImage it = BarnImage.EMPTY;
+        return new BarnImage(
+                it.revision(),
+                it.herds(),
+                it.contracts(),
+                it.dags(),
+                it.runs(),
+                it.assignments(),
+                it.recorded(),
+                it.governance().withDatasets(editor.entries()),
+                it.bookmarks(),
+                it.progress(),
+                it.automation(),
+                it.nodes());
+    }
+
     private DatasetRecord record() {
         return editor.records().find(TABLE.id()).orElseThrow();
     }
@@ -334,6 +351,26 @@ final class RecordEditorTest {
                 TABLE, new DatasetChange(Cause.REPLACED_SECRET, Periods.ALL, later, later, "k"));
 
         assertThat(WeakLayer.of(editor.records(), record(), masked(Masking.PSEUDONYM, "", current)))
+                .hasSize(weak ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KEYS, false", "NONE, true"})
+    void onlyTheRereadOfAnEarlierReleaseExcusesTheRowsThatItLeft(Rewrite earlier, boolean weak) {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
+        complete(begin(TABLE, content("k", "email"), "", "", earlier));
+        editor.start(now.plusMillis(1));
+        RecordEditor upgraded = new RecordEditor(stored());
+
+        upgraded.complete(
+                begin(TABLE, content("k", "email"), "", "", Rewrite.KEYS), now, now, Instant.MAX);
+
+        DatasetRecords records = upgraded.records();
+        assertThat(
+                        WeakLayer.of(
+                                records,
+                                records.find(TABLE.id()).orElseThrow(),
+                                content("k", "email")))
                 .hasSize(weak ? 1 : 0);
     }
 

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What all partitions of a pipeline have in common, so that it is analyzed once. */
+/** The properties that all partitions of a pipeline share, so that it is analyzed once. */
 public final class PipelineShape {
     private static final String BOUND = "\\s*[\\w\\s(]*['\"]?\\{(hour|day|month)";
     private static final Pattern UPPER_BOUND = Pattern.compile("<=?" + BOUND);

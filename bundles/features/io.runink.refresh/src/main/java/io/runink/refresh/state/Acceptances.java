@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,32 +75,34 @@ public record Acceptances(String herd, String name) {
     /** Returns the datasets whose rows an acceptance of jobs covers, with its reference in each. */
     public static Map<Dataset, String> datasets(List<Job> jobs, StateSnapshot snapshot) {
         Map<Dataset, List<WeakLayer>> layers = new HashMap<>();
-        Set<Dataset> kept = new HashSet<>();
-        for (Job job : jobs) {
-            for (Branch branch : job.branches) {
-                branch.footprint.outputs().stream()
-                        .filter(_ -> snapshot.state(branch).acceptable())
-                        .flatMap(it ->
-                                snapshot
-                                        .graph()
-                                        .records
-                                        .of(job.definition(), job.footprint(), it)
-                                        .stream())
-                        .map(DatasetRecord::dataset)
-                        .forEach(dataset -> {
-                            layers.computeIfAbsent(dataset, _ -> new ArrayList<>())
-                                    .addAll(branch.history.weak());
-                            if (!branch.history.weak().stream()
-                                    .allMatch(it -> StoredRowRules.wasReread(branch, it))) {
-                                kept.add(dataset);
-                            }
-                        });
-            }
-        }
+        jobs.stream()
+                .flatMap(it -> it.branches.stream())
+                .filter(it -> snapshot.state(it).acceptable())
+                .forEach(branch ->
+                        datasets(branch, snapshot)
+                                .forEach(it ->
+                                        layers.computeIfAbsent(it, _ -> new ArrayList<>())
+                                                .addAll(branch.history.weak())));
+        // A partition that is not accepted can have rows of the same layer.
+        Set<Dataset> kept =
+                snapshot.branches().keySet().stream()
+                        .filter(branch ->
+                                !branch.history.weak().stream()
+                                        .allMatch(it -> StoredRowRules.wasReread(branch, it)))
+                        .flatMap(it -> datasets(it, snapshot))
+                        .collect(Collectors.toSet());
         Map<Dataset, String> references = new HashMap<>();
         layers.forEach(
                 (it, weak) -> references.put(it, WeakLayer.reference(weak, !kept.contains(it))));
         return references;
+    }
+
+    private static Stream<Dataset> datasets(Branch branch, StateSnapshot snapshot) {
+        Job job = branch.job;
+        return branch.footprint.outputs().stream()
+                .flatMap(it ->
+                        snapshot.graph().records.of(job.definition(), job.footprint(), it).stream())
+                .map(DatasetRecord::dataset);
     }
 
     /** Returns the times, oldest first. */

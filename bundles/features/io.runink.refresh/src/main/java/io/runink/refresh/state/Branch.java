@@ -83,7 +83,7 @@ public final class Branch {
     }
 
     /**
-     * What the outputs of a branch have in common.
+     * The properties that the outputs of a branch share.
      *
      * @param node set if partitions share a bookmark, because their branches must correspond
      */

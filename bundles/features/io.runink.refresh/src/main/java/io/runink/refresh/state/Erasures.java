@@ -156,7 +156,8 @@ final class Erasures {
             }
             return Optional.empty();
         }
-        Instant rebuilt = job.firstBuildAfter(at);
+        // The time must not advance as runs expire, or it would overtake acceptances downstream.
+        Instant rebuilt = job.firstRead().isBefore(at) ? job.firstBuildAfter(at) : at;
         String obstacle = rebuilt.equals(StateRules.OPEN) ? job.obstacle() : "";
         if (obstacle.isEmpty()) {
             passOn(branch, new Deletion(deletion.erasure(), rebuilt));
@@ -195,7 +196,7 @@ final class Erasures {
                                         && it.mayHave(deletion.erasure(), at, input));
         if ((reused || job.firstBuildAfter(at).equals(StateRules.OPEN))
                 && (reported
-                        || ((task || !job.past)
+                        || ((!job.past || (task && writesOwnPeriod(branch)))
                                 && !branch.footprint.hasBookmark()
                                 && !branch.footprint.appends()
                                 && job.obstacle().isEmpty()))) {
@@ -227,6 +228,10 @@ final class Erasures {
         return !mirrors(branch)
                 || (branch.footprint.hasBookmark()
                         && !(deleted && input != null && !input.source().changes().isEmpty()));
+    }
+
+    private static boolean writesOwnPeriod(Branch branch) {
+        return branch.footprint.outputs().stream().anyMatch(it -> it.hours() != null);
     }
 
     private static boolean mirrors(Branch branch) {

@@ -15,6 +15,8 @@ import io.runink.service.history.RunGroup.Period;
 import io.runink.service.history.Timeline;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.run.RunDefinition;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,6 +114,9 @@ public final class Job {
 
     /** Whether it was retired because its datasets now belong to another pipeline. */
     boolean replaced;
+
+    /** Whether the home is standalone, so that no other node can have its files. */
+    boolean alone;
 
     /** The URIs of the files that its last run wrote and that no longer exist. */
     final Set<String> deleted = new HashSet<>();
@@ -325,7 +330,7 @@ public final class Job {
                     || (footprint.inputs().stream().anyMatch(Footprint.Input::onlyNewRows)
                             && footprint.outputs().stream()
                                     .anyMatch(it -> it.partitioned() && it.effect().replaces()))) {
-                return "its bookmark has passed them";
+                return "its bookmark has passed its rows";
             }
             // The latest partition of a task can be repeated with a user's consent.
             if (reported.isEmpty() && footprint.accumulates() && (past || footprint.appends())) {
@@ -336,15 +341,20 @@ public final class Job {
                             .anyMatch(it ->
                                     it.partitioned()
                                             && it.effect() == WriteEffect.REPLACE
-                                            && InputFiles.absent(it.uri()))) {
+                                            && absent(it.uri()))) {
                 return "its output is missing";
             }
         }
         return footprint.task() == null
                         && footprint.inputs().stream()
-                                .anyMatch(it -> !it.incremental() && InputFiles.absent(it.uri()))
+                                .anyMatch(it -> !it.incremental() && absent(it.uri()))
                 ? "its input is missing"
                 : "";
+    }
+
+    /** A node of a cluster that lacks the workspace cannot tell whether its files exist. */
+    private boolean absent(String uri) {
+        return InputFiles.absent(uri) && (alone || Files.exists(Path.of(definition.workspace())));
     }
 
     /** Returns the {@link DatasetChange#owner}s of its runs. */

@@ -27,7 +27,7 @@ public record MissedRows(
         Instant accepted,
         Kind kind) {
 
-    /** What is wrong with the rows. */
+    /** The kinds of problem. */
     public enum Kind {
         /** They lack a change of an input. */
         PASSED,

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to the rows of one output, apart from the regular runs of its job.
+ * The events that have affected the rows of one output, apart from the regular runs of its job.
  *
  * @param rejections the rejected rows that would have reached it
  * @param replays the periods from the rejection of such rows to the end of their replay
@@ -211,7 +211,7 @@ record OutputHistory(
                 .toList();
     }
 
-    /** The latest partition also answers for those that have no state any longer. */
+    /** The latest partition also reports the rows of those that no longer have a state. */
     private static Stream<WeakLayer> own(
             Job job, Footprint.Output output, WeakLayer weak, Writes writes) {
         Stream<WeakLayer> inside = Stream.of(weak).filter(it -> overlaps(it, output));

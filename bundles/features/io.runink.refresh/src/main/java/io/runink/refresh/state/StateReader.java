@@ -320,6 +320,7 @@ public final class StateReader {
 
     /** The files of past partitions and of removed projects are usually deleted on purpose. */
     private static void findDeleted(Job job) {
+        job.alone = true;
         job.retired =
                 job.deployed().isEmpty() && Files.notExists(Path.of(job.definition().workspace()));
         Map<String, String> written =

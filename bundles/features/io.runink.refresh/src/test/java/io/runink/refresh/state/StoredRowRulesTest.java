@@ -43,8 +43,27 @@ final class StoredRowRulesTest {
     private static final String DATABASE = "postgres://localhost:5432/dw/";
     private static final String DAY = "2026-03-02";
 
-    private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
+    private final RecordEditor editor = new RecordEditor(recording());
     private final List<Job> jobs = new ArrayList<>();
+
+    private static BarnImage recording() {
+        BarnImage it = BarnImage.EMPTY;
+        RecordEditor started = new RecordEditor(it);
+        started.start(Instant.EPOCH);
+        return new BarnImage(
+                it.revision(),
+                it.herds(),
+                it.contracts(),
+                it.dags(),
+                it.runs(),
+                it.assignments(),
+                it.recorded(),
+                it.governance().withDatasets(started.entries()),
+                it.bookmarks(),
+                it.progress(),
+                it.automation(),
+                it.nodes());
+    }
 
     private static Instant at(int second) {
         return Instant.ofEpochSecond(second);
@@ -161,6 +180,11 @@ final class StoredRowRulesTest {
     }
 
     private void store(String table, String day, boolean masked, int second) {
+        store(table, day, masked, second, DatasetWrite.Rewrite.NONE);
+    }
+
+    private void store(
+            String table, String day, boolean masked, int second, DatasetWrite.Rewrite rewrite) {
         Form form =
                 masked ? new Form(List.of(new Form.Mask(Masking.REDACT, "", "", ""))) : Form.CLEAR;
         Content.Column email =
@@ -182,7 +206,7 @@ final class StoredRowRulesTest {
                         table,
                         "out",
                         List.of(),
-                        DatasetWrite.Rewrite.NONE),
+                        rewrite),
                 at(second),
                 at(second).plusMillis(1),
                 Instant.MAX);
@@ -245,6 +269,44 @@ final class StoredRowRulesTest {
         assertThat(state("mart").cause()).isEqualTo(afterRun);
         job.accepted.add(at(4));
         assertThat(state("mart").cause()).isEqualTo(Cause.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "idempotent task, true, UNCORRECTABLE",
+        "emptying task, true, NONE",
+        "task, false, UNCORRECTABLE"
+    })
+    void aPartitionOfATaskRunsAgainIfThatIsSafeOrItIsTheLatest(
+            String kind, boolean past, Cause afterRun) {
+        Job job = job("mart", DAY, input(DATABASE + "source", false), kind, 1);
+        job.past = past;
+        erase("source", 2);
+        assertThat(state("mart").cause()).isEqualTo(Cause.REPAIR);
+
+        run(job, 3);
+        assertThat(state("mart").cause()).isEqualTo(afterRun);
+    }
+
+    @Test
+    void anAcceptanceKeepsALayerThatAnotherPartitionHasNotReadAgain() {
+        String earlier = "2026-03-01";
+        store("daily", earlier, false, 1);
+        store("daily", DAY, false, 2);
+        store("daily", DAY, true, 3, DatasetWrite.Rewrite.KEYS);
+        job("daily", earlier, input(DATABASE + "source", false), "UPSERT", 1).past = true;
+        Job latest = job("daily", DAY, input(DATABASE + "source", false), "UPSERT", 3);
+        JobGraph graph = Evaluation.graph(jobs, editor.records());
+        StateSnapshot snapshot =
+                new StateSnapshot(
+                        BarnImage.EMPTY,
+                        graph,
+                        Map.of(),
+                        StateRules.of(graph, (_, _) -> false),
+                        List.of());
+
+        assertThat(Acceptances.datasets(List.of(latest), snapshot).get(table("daily")))
+                .startsWith("kept");
     }
 
     @Test
@@ -330,7 +392,7 @@ final class StoredRowRulesTest {
     }
 
     @Test
-    void theLatestPartitionAnswersForWeakPartitionsWithoutAState() {
+    void theLatestPartitionReportsWeakPartitionsWithoutAState() {
         store("daily", "2026-02-27", false, 1);
         store("daily", DAY, true, 2);
         job("daily", DAY, input(DATABASE + "source", false), "REPLACE_PART", 2);

@@ -61,7 +61,7 @@ final class HistoryImport {
 
     private static final long WEEK_NANOS = Duration.ofDays(7).toNanos();
 
-    /** What a run is known to have done. */
+    /** The known outcome of a run. */
     private enum Outcome {
         /** It may have written rows. */
         PARTIAL,
@@ -78,7 +78,7 @@ final class HistoryImport {
     private record Event(
             RunGroup group, EndedRun report, Instant from, Instant until, Outcome outcome) {}
 
-    /** What the sinks and sources of a pipeline did in a run, and what that follows from. */
+    /** The writes and reads of a run, and the facts from which they follow. */
     private record Analysis(
             List<Object> basis, List<DatasetWrite> writes, List<DatasetUpdate.Read> reads) {}
 

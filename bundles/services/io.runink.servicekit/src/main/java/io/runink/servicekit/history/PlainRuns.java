@@ -46,7 +46,7 @@ public record PlainRuns(Layout layout, List<String> runs, long[] numbers) {
     private static final LocalDateTime ORIGIN = LocalDateTime.of(1970, 1, 1, 0, 0);
 
     /**
-     * What the runs have in common.
+     * The properties that the runs share.
      *
      * @param zone that of their bindings
      */

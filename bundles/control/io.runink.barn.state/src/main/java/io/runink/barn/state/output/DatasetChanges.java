@@ -78,7 +78,7 @@ public final class DatasetChanges {
         return all;
     }
 
-    /** Returns whether a text is a valid update that a run in a herd may send. */
+    /** Returns whether a string is a valid update that a run in a herd may send. */
     public static boolean concernsOnly(String herd, String update) {
         try {
             Predicate<Dataset> own = it -> it.id().herd().equals(herd);
@@ -197,19 +197,7 @@ public final class DatasetChanges {
                                     run,
                                     owner(run)));
                 }
-                if (rereads(run)
-                        && write.periods().all()
-                        && write.rewrite() != DatasetWrite.Rewrite.ALL) {
-                    editor.change(
-                            write,
-                            new DatasetChange(
-                                    DatasetChange.Cause.REREAD,
-                                    Periods.NONE,
-                                    from(run),
-                                    now,
-                                    run,
-                                    owner(run)));
-                }
+                logReread(write, run);
             } else {
                 // A commit can be abandoned halfway.
                 editor.change(write, change(write, run));
@@ -228,6 +216,7 @@ public final class DatasetChanges {
                     // Another task may have added rows since this one began.
                     editor.complete(write, from(run), now, from(run));
                     editor.change(write, change(write, run));
+                    logReread(write, run);
                 }
             }
             case DatasetUpdate.Change it -> {
@@ -242,9 +231,24 @@ public final class DatasetChanges {
         }
     }
 
-    private boolean rereads(String id) {
+    /** Logs that a run has read all rows again, unless the layers already show that. */
+    private void logReread(DatasetWrite write, String id) {
         RunRecord run = image.runs().get(id);
-        return run != null && RunAttributes.of(run.origin()).restarts();
+        if (run != null
+                && !replays(id)
+                && RunAttributes.of(run.origin()).restarts()
+                && write.periods().all()
+                && write.rewrite() != DatasetWrite.Rewrite.ALL) {
+            editor.change(
+                    write,
+                    new DatasetChange(
+                            DatasetChange.Cause.REREAD,
+                            Periods.NONE,
+                            from(id),
+                            now,
+                            id,
+                            owner(id)));
+        }
     }
 
     private String owner(String id) {
@@ -256,14 +260,16 @@ public final class DatasetChanges {
         return Optional.ofNullable(image.runs().get(run)).map(RunSpans::from).orElse(now);
     }
 
+    private boolean replays(String run) {
+        return Optional.ofNullable(image.runs().get(run))
+                .map(RunRecord::origin)
+                .map(RunOrigin::replay)
+                .isPresent();
+    }
+
     private DatasetChange change(DatasetWrite write, String run) {
-        boolean replay =
-                Optional.ofNullable(image.runs().get(run))
-                        .map(RunRecord::origin)
-                        .map(RunOrigin::replay)
-                        .isPresent();
         return new DatasetChange(
-                replay ? DatasetChange.Cause.REPLAY : DatasetChange.Cause.RUN,
+                replays(run) ? DatasetChange.Cause.REPLAY : DatasetChange.Cause.RUN,
                 write.periods(),
                 from(run),
                 now,
