@@ -53,7 +53,7 @@ final class GeneratedDatasetsIT {
                     for (int seed :
                             seeds.subList(
                                     first, Math.min(seeds.size(), first + HISTORIES_PER_HOME))) {
-                        play(seed, home.at(folder("seed" + seed)), sinks);
+                        play(seed, home.at(folder("seed" + seed)).overSocket(), sinks);
                     }
                 }
             }

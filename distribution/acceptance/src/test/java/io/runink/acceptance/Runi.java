@@ -1,6 +1,7 @@
 package io.runink.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -61,6 +62,7 @@ final class Runi {
     private List<String> program;
     private String input = "";
     private @Nullable Path outputs;
+    private boolean overSocket;
 
     Runi(Path folder) {
         this(folder, distribution());
@@ -126,6 +128,15 @@ final class Runi {
         return with("CI", "");
     }
 
+    /**
+     * Makes {@link #run} ask the running server directly, for tests with thousands of commands. The
+     * commands and their results are logged beside the folder.
+     */
+    Runi overSocket() {
+        overSocket = true;
+        return this;
+    }
+
     /** Prefixes later commands with a wrapper that execs them, such as {@code unshare}. */
     Runi behind(String... command) {
         before = List.of(command);
@@ -176,18 +187,40 @@ final class Runi {
     Result run(String... arguments) {
         try {
             long begin = System.nanoTime();
-            Process process = start(arguments);
-            assertThat(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS))
-                    .as("'runi %s' ended in time", String.join(" ", arguments))
-                    .isTrue();
+            Result result = overSocket ? send(arguments) : execute(arguments);
             timed(Duration.ofNanos(System.nanoTime() - begin), arguments);
-            return new Result(process.exitValue(), text(out(process)), text(err(process)));
+            return result;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    private Result execute(String... arguments) throws IOException, InterruptedException {
+        Process process = start(arguments);
+        assertThat(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS))
+                .as("'runi %s' ended in time", String.join(" ", arguments))
+                .isTrue();
+        return new Result(process.exitValue(), text(out(process)), text(err(process)));
+    }
+
+    private Result send(String... arguments) throws IOException {
+        String given = input;
+        input = "";
+        String command = "runi " + String.join(" ", arguments);
+        Result result =
+                assertTimeoutPreemptively(
+                        Duration.ofSeconds(SECONDS_MAX),
+                        () -> SocketClient.execute(this, List.of(arguments), given),
+                        command);
+        Files.writeString(
+                Path.of(folder + ".log"),
+                "$ %s%n%s%s".formatted(command, result.out(), result.err()),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        return result;
     }
 
     /** Waits until all runs have completed or failed, and returns them, newest first. */
