@@ -48,6 +48,9 @@ public final class FileStamps implements AutoCloseable {
     /** The shortest life of a stamp. The longest is twice that, so that few expire at a time. */
     private static final long LIFE_NANOS = Duration.ofMinutes(15).toNanos();
 
+    /** All processes of a user share a limit, which can be as low as 8,192. */
+    static final int WATCHES_MAX = 2_000;
+
     private static final int MARKER_SECONDS = 2;
 
     /** A change discards the stamps whose names have the same hash modulo this. */
@@ -253,6 +256,9 @@ public final class FileStamps implements AutoCloseable {
             return null;
         }
         Directory known = directories.get(path);
+        if (known == null && directories.size() >= WATCHES_MAX) {
+            return null;
+        }
         if (known == null || !known.inPlace()) {
             known = new Directory(path, service);
             directories.put(path, known);

@@ -43,7 +43,20 @@ final class Link {
         return output.window().named()
                 && head(read).equals(head(written))
                 && hasFixedKeys(read)
-                && hasFixedKeys(written);
+                && hasFixedKeys(written)
+                && namesOnly(read, input.window())
+                && namesOnly(written, output.window());
+    }
+
+    /**
+     * States match whole names, even if a condition narrows the window to a part of one. With an
+     * offset, the window may also lie outside the period that names its directory.
+     */
+    private static boolean namesOnly(String uri, Window window) {
+        List<String> all = PartitionKey.placeholders(uri);
+        return all.containsAll(window.placeholders())
+                && (window.placeholders().containsAll(all)
+                        || String.join("", all).chars().noneMatch(Character::isDigit));
     }
 
     /** Returns the text between the scheme and the first placeholder. */

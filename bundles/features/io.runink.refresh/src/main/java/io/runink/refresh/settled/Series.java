@@ -7,6 +7,7 @@ import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Triggers;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.WeakLayer;
 import io.runink.dataset.WriteEffect;
 import io.runink.refresh.footprint.ExpectedPartitions;
 import io.runink.refresh.footprint.Footprint;
@@ -209,7 +210,12 @@ public final class Series {
                 .forEach(it -> changes.addAll(records.of(sample, footprint, it.always())));
         for (Footprint.Output output : footprint.outputs()) {
             Optional<DatasetRecord> record = records.of(sample, footprint, output);
-            changes.addAll(RecordedChanges.changes(record, null));
+            List<DatasetChange> own = RecordedChanges.changes(record, null);
+            changes.addAll(own);
+            // The layers have left the record, but their readers may still await the correction.
+            if (own.stream().anyMatch(WeakLayer::removes)) {
+                return false;
+            }
             if (record.isPresent()
                     && !records.weakLayers(sample, footprint, output.always(), record.get())
                             .isEmpty()) {
@@ -259,15 +265,12 @@ public final class Series {
     }
 
     private boolean settled(int partition, List<PastInput> inputs) {
-        if (!done.contains(partition) || (changed > 0 && built.first(partition) <= changed)) {
+        if (!done.contains(partition) || predatesChange(partition)) {
             return false;
         }
         long from = built.from(partition);
         for (Link link : writers) {
-            Series writer = link.writer;
-            if (link.anyRead(
-                    partition,
-                    it -> writer.unsettled.contains(it) || writer.built.until(it) > from)) {
+            if (link.anyRead(partition, it -> link.writer.mayAffect(it, from))) {
                 return false;
             }
         }
@@ -278,6 +281,17 @@ public final class Series {
             }
         }
         return true;
+    }
+
+    private boolean predatesChange(int partition) {
+        return changed > 0 && built.first(partition) <= changed;
+    }
+
+    /** A partition that is too old to have a state can still pass on an erasure. */
+    private boolean mayAffect(int partition, long read) {
+        return unsettled.contains(partition)
+                || built.until(partition) > read
+                || (built.runs(partition) != null && predatesChange(partition));
     }
 
     private List<PastInput> localInputs(FileStamps files) {

@@ -60,6 +60,29 @@ final class FileStampsTest {
         }
     }
 
+    @Test
+    void filesBeyondTheLimitOfWatchesAreAlwaysRead() throws IOException {
+        int count = FileStamps.WATCHES_MAX + FILES;
+        for (int i = 0; i < count; i++) {
+            Files.createDirectory(root.resolve("day" + i));
+        }
+        try (FileStamps stamps = new FileStamps(0)) {
+            for (int round = 0; round < 3; round++) {
+                lookups = 0;
+                stamps.begin();
+                FileStamps.Sequence files =
+                        stamps.sequence(
+                                "in",
+                                it -> {
+                                    lookups++;
+                                    return root.resolve("day" + it + "/rows.csv");
+                                });
+                IntStream.range(0, count).forEach(files::of);
+            }
+            assertThat(lookups).isEqualTo(FILES);
+        }
+    }
+
     private void change(int kind, Path file, Path other) throws IOException {
         Path directory = root.resolve("current/in");
         switch (kind) {

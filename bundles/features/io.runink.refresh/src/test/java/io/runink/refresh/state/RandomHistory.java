@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.api.Masking;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployed;
@@ -12,8 +13,11 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
+import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.Form;
 import io.runink.dataset.Periods;
 import io.runink.dataset.RecordEditor;
 import io.runink.service.history.RunGroup;
@@ -35,12 +39,15 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of random pipelines in consecutive hours, with a few disturbances. */
 final class RandomHistory {
     static final PartitionKey FIRST = new PartitionKey("2027-03-01T18");
     static final int HOURS = 32;
+
+    private static final int DAY_HOURS = 24;
 
     /** In a long history, the oldest runs have no state. */
     private static final int LONG_HOURS = 1_990;
@@ -53,10 +60,14 @@ final class RandomHistory {
     final List<RunRecord> runs = new ArrayList<>();
     final List<OpenRows> rejected = new ArrayList<>();
     final RecordEditor records = new RecordEditor(BarnImage.EMPTY);
+    final Map<String, List<Instant>> accepted = new HashMap<>();
     final List<String> events = new ArrayList<>();
 
     private final Random random;
     private final boolean isLong;
+
+    /** A change in a record leaves few partitions settled, so most histories have none. */
+    private final boolean editsRecords;
 
     /** The last hour in which the pipelines without partitions run. */
     private final int lastUnpartitioned;
@@ -72,6 +83,7 @@ final class RandomHistory {
     RandomHistory(int seed, Path inbox, boolean isLong) {
         random = new Random(new SplittableRandom(seed).nextLong());
         this.isLong = isLong;
+        this.editsRecords = !isLong && seed % 3 == 0;
         this.lastUnpartitioned = HOURS - 2 * random.nextInt(2);
         events.add("seed " + seed);
         for (int left = isLong ? 2 : 2 + random.nextInt(5); left > 0; left--) {
@@ -123,7 +135,7 @@ final class RandomHistory {
 
     private void disturb(RandomPipeline it, PartitionKey hour) {
         PartitionKey past = hours.get(random.nextInt(hours.size()));
-        int kind = random.nextInt(9);
+        int kind = random.nextInt(editsRecords ? 14 : 8);
         events.add("disturbance %d of %s in %s, past %s".formatted(kind, it.name(), hour, past));
         if (kind > 2) {
             run(it, hour, it.name(), RunStatus.COMPLETED, 0, null);
@@ -144,6 +156,8 @@ final class RandomHistory {
                         new RandomPipeline(name, it.unit(), List.of(), it.output(), it.effect()));
                 run(removed.getLast(), past, name, RunStatus.COMPLETED, 0, null);
             }
+            case 8 -> strengthenMask(it, past);
+            case 9 -> accepted.computeIfAbsent(it.name(), _ -> new ArrayList<>()).add(tick());
             default -> change(it, past);
         }
     }
@@ -176,19 +190,67 @@ final class RandomHistory {
         return new OpenRows(run, "", 1, rows, Set.of(), false, Set.of(), RunGroup.NEVER, Set.of());
     }
 
+    /** Logs a change outside runs for the output of a pipeline, or for one of its inputs. */
     private void change(RandomPipeline it, PartitionKey hour) {
         List<DatasetChange.Cause> causes =
-                List.of(
-                        DatasetChange.Cause.ERASURE,
-                        DatasetChange.Cause.LIFT,
-                        DatasetChange.Cause.WITHDRAWN_CORRECTION);
-        Periods periods = random.nextBoolean() ? Periods.ALL : Periods.of(hour);
+                Stream.of(DatasetChange.Cause.values()).filter(each -> !each.inHistory()).toList();
         DatasetChange change =
-                new DatasetChange(causes.get(random.nextInt(3)), periods, tick(), tick(), "e1");
-        // Without a DAG, only the record of a table is the same for all partitions.
-        Dataset.of("shop", it.output(), Schemes.RELEASED)
-                .filter(_ -> it.output().startsWith("postgres"))
-                .ifPresent(dataset -> records.change(dataset, change));
+                new DatasetChange(
+                        causes.get(random.nextInt(causes.size())),
+                        List.of(Periods.ALL, Periods.ALL, Periods.of(hour), Periods.NONE)
+                                .get(random.nextInt(4)),
+                        tick(),
+                        tick(),
+                        random.nextBoolean() ? "e1" : "rebuilt 0");
+        String uri =
+                it.sources().isEmpty() || random.nextInt(3) > 0
+                        ? it.output()
+                        : it.sources().getLast().uri();
+        events.add(change + " in " + uri);
+        datasets(uri).forEach(dataset -> records.change(dataset, change));
+    }
+
+    /** Leaves clear rows in one partition, and masked ones in a later one. */
+    private void strengthenMask(RandomPipeline it, PartitionKey hour) {
+        store(it, hour, Form.CLEAR);
+        store(it, hours.getLast(), new Form(List.of(new Form.Mask(Masking.REDACT, "", "", ""))));
+    }
+
+    private void store(RandomPipeline it, PartitionKey hour, Form form) {
+        Content.Column email =
+                new Content.Column(
+                        "email",
+                        "string",
+                        Content.Personal.YES,
+                        false,
+                        "",
+                        List.of(form),
+                        List.of());
+        String content = records.add(new Content(Content.Kind.LISTED, List.of(email), List.of()));
+        Instant at = tick();
+        for (Dataset dataset : datasets(it.output())) {
+            records.begin(
+                    new DatasetWrite(
+                            dataset,
+                            content,
+                            Periods.of(hour),
+                            "",
+                            it.name(),
+                            "out",
+                            List.of(),
+                            DatasetWrite.Rewrite.NONE),
+                    at);
+        }
+    }
+
+    /** Without a DAG, each filled URI has its own record, so all of them get the same entries. */
+    private List<Dataset> datasets(String uri) {
+        return Stream.of(PartitionKey.SAMPLE, FIRST)
+                .flatMap(first -> IntStream.range(-DAY_HOURS, HOURS).mapToObj(first::plus))
+                .map(key -> key.fill(uri))
+                .distinct()
+                .flatMap(filled -> Dataset.of("shop", filled, Schemes.RELEASED).stream())
+                .toList();
     }
 
     private Instant tick() {

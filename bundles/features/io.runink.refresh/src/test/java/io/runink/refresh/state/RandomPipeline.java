@@ -74,6 +74,11 @@ record RandomPipeline(
             String uri = "csv://%s/%s/{%s}.csv".formatted(inbox, name, unit.text());
             return new RandomPipeline(name, unit, sources, uri, WriteEffect.REPLACE);
         }
+        if (unit == Partition.HOUR && random.nextInt(10) == 0) {
+            // Each hour adds its own rows to the directory of its day.
+            String uri = "csv://%s/%s/{day}".formatted(inbox, name);
+            return new RandomPipeline(name, unit, sources, uri, WriteEffect.APPEND);
+        }
         // A table may have several writers, and one of them may read it.
         int table = random.nextInt(8) == 0 ? random.nextInt(earlier.size() + 1) : earlier.size();
         List<WriteEffect> effects =
@@ -90,6 +95,11 @@ record RandomPipeline(
         if (reader == Partition.NONE || (!named && random.nextInt(4) == 0)) {
             boolean incremental = table && reader == Partition.NONE && random.nextBoolean();
             return new Source(PartitionKey.every(output), Window.OWN, false, incremental);
+        }
+        if (output.endsWith("{day}")) {
+            // A condition narrows the day of the URI to the reader's own period.
+            Window own = new Window(List.of("{" + reader.text() + "}"), true);
+            return new Source(output, own, false, false);
         }
         Partition grain = reader == Partition.DAY || unit == Partition.DAY ? Partition.DAY : reader;
         String placeholder = "{" + grain.text() + (random.nextInt(4) == 0 ? "-1}" : "}");
@@ -135,8 +145,9 @@ record RandomPipeline(
     }
 
     private Window written() {
-        List<String> placeholders = PartitionKey.placeholders(output);
-        return new Window(placeholders, !placeholders.isEmpty());
+        return PartitionKey.placeholders(output).isEmpty()
+                ? Window.OWN
+                : new Window(List.of("{" + unit.text() + "}"), true);
     }
 
     DeploymentDatasets datasets() {
@@ -147,7 +158,7 @@ record RandomPipeline(
         return new DeploymentDatasets(
                 deployment(false),
                 inputs,
-                List.of(new DeploymentDatasets.Output(output, written(), true)),
+                List.of(new DeploymentDatasets.Output(output, written(), written().named())),
                 List.of(),
                 Schemes.RELEASED);
     }

@@ -217,6 +217,7 @@ final class ShortcutTest {
                             PartitionKey.parse(partition)
                                     .filter(deployed.complete()::contains)
                                     .isPresent();
+                    job.accepted.addAll(history.accepted.getOrDefault(pipeline.name(), List.of()));
                     expected.add(job);
                 }
             }
