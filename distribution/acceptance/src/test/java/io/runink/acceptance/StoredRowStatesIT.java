@@ -53,6 +53,18 @@ final class StoredRowStatesIT extends ItemPipelines {
                 .exits(0);
     }
 
+    /** Runs a task that writes the table of its name. */
+    private void task(String name, String script) throws IOException {
+        runi.write(
+                name + ".dsl",
+                """
+                Scenario: %1$s
+                  @task("sql", query="%2$s", on="postgres://{db}/", idempotent=true, reads="postgres://{db}/k.target", writes="postgres://{db}/k.%1$s")
+                """
+                        .formatted(name, script));
+        runi.run("run", "--scenario", name + ".dsl").exits(0);
+    }
+
     @BeforeEach
     void addNotes() throws Exception {
         database.execute(
@@ -174,6 +186,11 @@ final class StoredRowStatesIT extends ItemPipelines {
         run("Mart", copy, total, "\"csv://mart.csv\"");
         run("Totals", copy + ", since=\"version\"", total, "\"csv://totals/\", mode=\"append\"");
         run("Log", copy + ", since=\"version\"", "", "\"csv://log/\", mode=\"append\"");
+        database.execute(
+                "CREATE TABLE k.emptied (LIKE k.target)",
+                "CREATE TABLE k.upserted (LIKE k.target INCLUDING ALL)");
+        task("emptied", "TRUNCATE k.emptied; INSERT INTO k.emptied TABLE k.target");
+        task("upserted", "INSERT INTO k.upserted TABLE k.target ON CONFLICT DO NOTHING");
 
         JsonNode request =
                 herd.run("compliance", "erase", "2", "--request", "--json", "--herd", herd.name())
@@ -187,7 +204,10 @@ final class StoredRowStatesIT extends ItemPipelines {
                 .containsPattern("csv://log .* current")
                 .containsPattern("mart.csv .* outdated .* before erasure " + erasure)
                 .containsPattern("csv://totals .* incomplete .* retains its earlier rows");
-        herd.json("refresh", "--accept", "Totals");
+        assertThat(herd.run("refresh", "--accept", "Totals").exits(1).out())
+                .contains("may retain its earlier rows", "--accept 'upserted'");
+        assertThat(database.query("SELECT id FROM k.emptied")).containsExactly("1");
+        herd.json("refresh", "--accept", "upserted");
         assertThat(folder.resolve("mart.csv")).content().isEqualToIgnoringNewLines("total5");
         assertThat(herd.states().values()).containsOnly("current");
 

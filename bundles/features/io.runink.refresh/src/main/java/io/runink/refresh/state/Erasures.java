@@ -127,8 +127,12 @@ final class Erasures {
             }
             return Optional.empty();
         }
+        // One reason suffices if the erasure concerns both an input and the output.
+        boolean own =
+                erasures(branch.history.changes()).stream()
+                        .anyMatch(it -> it.reference().equals(deletion.erasure()));
         String reason =
-                (input == null
+                (input == null || (own && retains)
                                 ? "it was built before erasure "
                                 : "it has read input '" + input.uri() + "' before erasure ")
                         + deletion.erasure();

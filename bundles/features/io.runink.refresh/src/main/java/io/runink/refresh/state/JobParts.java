@@ -181,7 +181,7 @@ final class JobParts {
         List<Footprint.Output> outputs = new ArrayList<>();
         for (Footprint.Output output : declared.outputs()) {
             outputs.add(
-                    output.node().equals(task.name())
+                    output.node().equals(task.name()) && !output.emptied()
                             ? output(task, output.uri(), routes, output.hours())
                             : output);
         }
