@@ -1,5 +1,6 @@
 package io.runink.barn.raft;
 
+import io.runink.barn.state.output.DatasetChanges;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCluster.Part;
 import io.runink.api.barn.BarnImage;
@@ -143,7 +144,7 @@ public final class OfflineBarn {
                 image.assignments(),
                 image.recorded(),
                 new Governance(all.vaults(), all.policies(), all.sessions())
-                        .withDatasets(all.datasets()),
+                        .withDatasets(DatasetChanges.restored(all.datasets())),
                 image.bookmarks(),
                 image.progress(),
                 image.automation(),

@@ -87,6 +87,10 @@ public record Content(
             return key || personal.compareTo(Personal.POSSIBLE) >= 0;
         }
 
+        private Column orClear() {
+            return new Column(name, type, personal, key, required, concat(forms, List.of(Form.CLEAR)), origins);
+        }
+
         private Column named(String other) {
             return new Column(other, type, personal, key, required, forms, origins);
         }
@@ -175,6 +179,11 @@ public record Content(
                         .filter(_ -> column(now).isEmpty())
                         .ifPresent(it -> all.set(columns.indexOf(it), it.named(now))));
         return new Content(kind, all, labels, was);
+    }
+
+    /** Returns what a reader gets. Rows with unknown content may have clear values in any column. */
+    Content asRead() {
+        return kind != Kind.UNKNOWN ? this : new Content(kind, columns.stream().map(Column::orClear).toList(), labels, was);
     }
 
     /** Returns what remains in a table after all rows were updated with other columns. */

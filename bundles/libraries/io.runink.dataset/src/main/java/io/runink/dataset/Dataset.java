@@ -1,5 +1,6 @@
 package io.runink.dataset;
 
+import java.util.List;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.lineage.DatasetName;
@@ -47,6 +48,21 @@ public record Dataset(DatasetId id, String uri, String part) {
 
     private static Optional<DatasetUri> local(String uri) {
         return RemoteUri.parse(uri).isPresent() ? Optional.empty() : DatasetUri.parse(uri);
+    }
+
+    /** Returns the partition in the name of one of its files, or else all partitions. */
+    public Periods periodsOf(DatasetName file) {
+        String pattern = DatasetName.of(uri).map(DatasetName::name).orElse("");
+        for (String digits : List.of("????-??-??T??", "????-??-??", "????-??")) {
+            int at = pattern.indexOf(digits);
+            if (at >= 0) {
+                // After a wildcard, the position of the partition is unknown.
+                return pattern.lastIndexOf('*', at) < 0 && at + digits.length() <= file.name().length()
+                        ? Periods.of(file.name().substring(at, at + digits.length()))
+                        : Periods.ALL;
+            }
+        }
+        return Periods.ALL;
     }
 
     /** Returns its URI with placeholders such as <code>{day}</code>, for display. */

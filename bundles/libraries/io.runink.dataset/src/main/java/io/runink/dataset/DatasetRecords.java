@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -34,6 +35,9 @@ public final class DatasetRecords {
     static final String CONTENT = "content/";
     static final String SINCE = "since";
     static final String IMPORTED = "imported";
+
+    /** Present while the records have the changes of all erasures. A restore removes it. */
+    public static final String ERASURES = "erasures";
 
     /** Begins the name of a record that stands for many datasets. */
     static final String SHARED = "*";
@@ -57,19 +61,43 @@ public final class DatasetRecords {
     final Map<String, Content> addedContents = new HashMap<>();
     final Map<String, String> addedSecrets = new HashMap<>();
 
-    private DatasetRecords(BarnImage image) {
-        this.stored = image.governance().datasets();
-        this.herds = new HashSet<>(image.herds().keySet());
+    private DatasetRecords(SortedMap<String, String> stored, Set<String> herds) {
+        this.stored = stored;
+        this.herds = new HashSet<>(herds);
     }
 
     /** Returns the records in an image of the platform's Barn. Those of users have none. */
     public static DatasetRecords of(BarnImage image) {
-        return new DatasetRecords(image);
+        return new DatasetRecords(image.governance().datasets(), image.herds().keySet());
     }
 
     /** Returns whether they also cover the runs of earlier releases. */
     public boolean imported() {
         return stored.containsKey(IMPORTED);
+    }
+
+    /** Returns whether they also cover the erasures from before them, and from after a backup. */
+    public boolean erasuresImported() {
+        return stored.containsKey(ERASURES);
+    }
+
+    /** Returns whether a run recorded a layer before the records of its inputs were imported. */
+    boolean duringImport(Layer layer) {
+        return since().filter(layer.until()::isAfter).isPresent()
+                && text(IMPORTED).map(Instant::parse).filter(layer.until()::isBefore).isPresent();
+    }
+
+    /** Returns a view in which only some herds have records. */
+    public DatasetRecords only(Predicate<String> herd) {
+        SortedMap<String, String> visible = new TreeMap<>(stored);
+        herds.stream()
+                .filter(herd.negate())
+                .map(it -> RECORD + it + "/")
+                .forEach(it -> visible.subMap(it, it + Character.MAX_VALUE).clear());
+        DatasetRecords view = new DatasetRecords(visible, herds);
+        view.addedContents.putAll(addedContents);
+        edited.values().stream().filter(it -> herd.test(it.id().herd())).forEach(view::put);
+        return view;
     }
 
     /** Returns since when runs record their datasets; empty if they do not yet. */

@@ -54,6 +54,9 @@ public sealed interface DatasetUpdate {
     /** Declares that all earlier runs have been imported. */
     record Imported() implements DatasetUpdate {}
 
+    /** Declares that the changes of all erasures have been imported. */
+    record ErasuresImported() implements DatasetUpdate {}
+
     /** A dataset, and a source or task that reads it. */
     record Read(Dataset dataset, DatasetRecord.Reader reader) {}
 

@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +40,14 @@ public final class DeletingWrites {
                             + "|(?:create or replace (?:table|view)|insert overwrite into"
                             + "|refresh materialized view(?: concurrently)?) "
                             + NAME
-                            + ".*");
+                            + "(.*)");
+
+    private static final Pattern READING =
+            Pattern.compile(
+                    "\\b(?:(?<!delete )from|join|using|clone|(?:as|alter|rename) table(?: if exists)?) "
+                            + NAME);
+
+    private static final Pattern QUALIFIED = Pattern.compile("[\\w${}]++(?:\\.[\\w${}]++)+");
 
     private DeletingWrites() {}
 
@@ -105,13 +114,34 @@ public final class DeletingWrites {
 
     static boolean empties(String script, String uri) {
         String table = normalized(uri).replace('/', '.');
-        return Stream.of(normalized(IGNORED.matcher(script).replaceAll(" ")).split(";", -1))
-                .map(it -> EMPTYING.matcher(it.strip().replaceAll("\\s+", " ")))
-                .filter(Matcher::matches)
-                .flatMap(it -> Stream.of(it.group(1), it.group(2), it.group(3)))
+        String code = normalized(IGNORED.matcher(script).replaceAll(" ")).replaceAll("\\s+", " ");
+        Predicate<String> mayBeTable = it -> table.endsWith("." + it.strip());
+        // A script that also qualifies the name may mean another table by the bare one.
+        boolean ambiguous =
+                QUALIFIED.matcher(code).results().map(MatchResult::group).anyMatch(mayBeTable);
+        for (String statement : code.split(";", -1)) {
+            Matcher emptying = EMPTYING.matcher(statement.strip());
+            boolean matches = emptying.matches();
+            String rest = matches ? Objects.requireNonNullElse(emptying.group(4), "") : statement;
+            // The script may have saved the earlier rows, to write them again.
+            if (READING.matcher(rest).results().map(it -> it.group(1)).anyMatch(mayBeTable)) {
+                return false;
+            }
+            if (matches
+                    && !rest.contains("deleting where")
+                    && tables(emptying)
+                            .filter(it -> !ambiguous || it.contains("."))
+                            .anyMatch(mayBeTable)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Stream<String> tables(MatchResult emptying) {
+        return Stream.of(emptying.group(1), emptying.group(2), emptying.group(3))
                 .filter(Objects::nonNull)
-                .flatMap(it -> Stream.of(it.split(",", -1)))
-                .anyMatch(it -> table.endsWith("." + it.strip()));
+                .flatMap(it -> Stream.of(it.split(",", -1)));
     }
 
     private static String normalized(String text) {

@@ -56,8 +56,13 @@ public final class RecordEditor {
     }
 
     /** Notes that no earlier run remains to be imported. */
-    public void imported() {
-        texts.put(DatasetRecords.IMPORTED, "true");
+    public void imported(Instant now) {
+        if (!records.imported()) { texts.put(DatasetRecords.IMPORTED, now.toString()); }
+    }
+
+    /** Notes that the records have the changes of all erasures. */
+    public void erasuresImported() {
+        texts.put(DatasetRecords.ERASURES, "true");
     }
 
     /** Stores a content, and returns its digest. */
@@ -112,10 +117,16 @@ public final class RecordEditor {
     public void complete(DatasetWrite write, Instant from, Instant until, Instant before) {
         DatasetRecord record = record(write.dataset(), write.pipeline(), write.node());
         records.put(with(overwritten(record, write, before), List.of(write.layer(from, until))));
-        // Another herd may have written the same file or table.
+    }
+
+    /**
+     * Removes the layers of other herds from a file or table that a sink has replaced. A task's
+     * declaration is not verified, so it must not change the records of another herd.
+     */
+    public void replaceInOtherHerds(DatasetWrite write) {
         if (write.rewrite() == DatasetWrite.Rewrite.ALL) {
             records.inOtherHerds(write.dataset().id())
-                    .forEach(it -> records.put(overwritten(it, write, before)));
+                    .forEach(it -> records.put(overwritten(it, write, Instant.MAX)));
         }
     }
 
@@ -176,6 +187,13 @@ public final class RecordEditor {
     /** Logs a change that a write has made. */
     public void change(DatasetWrite write, DatasetChange change) {
         records.put(record(write.dataset(), write.pipeline(), write.node()).with(change));
+    }
+
+    /** Logs that a run has read all rows again, unless the layers already show that. */
+    public void reread(DatasetWrite write, Instant from, Instant until, String run, String owner) {
+        if (write.periods().all() && write.rewrite() != DatasetWrite.Rewrite.ALL) {
+            change(write, new DatasetChange(DatasetChange.Cause.REREAD, Periods.NONE, from, until, run, owner));
+        }
     }
 
     /** Logs a change outside runs. */

@@ -51,9 +51,7 @@ public record StoredInput(
     }
 
     /** Returns a column as Runink has written it. */
-    public Optional<Content.Column> column(String name) {
-        return written.column(name);
-    }
+    public Optional<Content.Column> column(String name) { return written.asRead().column(name); }
 
     /**
      * Returns what a reader may have read that began after one lookup, and ended before another.
@@ -68,6 +66,6 @@ public record StoredInput(
 
     /** Returns everything that is known about its columns. */
     Content content() {
-        return written.plus(declared);
+        return written.asRead().plus(declared);
     }
 }

@@ -47,7 +47,10 @@ public record WeakLayer(
                 continue;
             }
             Content stored = records.content(layer.content());
-            List<Content.Column> weaker = stored.weakerThan(wanted);
+            List<Content.Column> weaker =
+                    stored.weakerThan(wanted).stream()
+                            .filter(it -> !copiedDuringImport(records, layer, wanted, it))
+                            .toList();
             BiPredicate<Form.Mask, Form.Mask> secrets =
                     (old, now) -> otherSecret(old, now, layer, record, records);
             List<Content.Column> rekeyed =
@@ -71,6 +74,20 @@ public record WeakLayer(
             }
         }
         return found;
+    }
+
+    /** Such a run has recorded masked values as clear, because its inputs had no records yet. */
+    private static boolean copiedDuringImport(
+            DatasetRecords records, Layer layer, Content wanted, Content.Column column) {
+        return records.duringImport(layer)
+                && layer.inputs().stream()
+                        .flatMap(it -> records.find(it).stream())
+                        .flatMap(it -> it.layers().stream())
+                        .map(it -> records.content(it.content()))
+                        .reduce(Content::plus)
+                        .stream()
+                        .flatMap(it -> it.asRead().columns().stream())
+                        .anyMatch(it -> !it.weakerThan(wanted.column(column.name()).orElseThrow()));
     }
 
     private static boolean rekeyed(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.Masking;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.herd.Herd;
 import io.runink.api.scheme.Schemes;
 import io.runink.dataset.Content.Column;
 import io.runink.dataset.Content.Personal;
@@ -12,7 +13,9 @@ import io.runink.dataset.DatasetWrite.Rewrite;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,7 @@ final class RecordEditorTest {
 
     private void complete(DatasetWrite write) {
         editor.complete(write, now, now, Instant.MAX);
+        editor.replaceInOtherHerds(write);
     }
 
     private BarnImage stored() {
@@ -218,6 +222,78 @@ final class RecordEditorTest {
         complete(begin(same, content("k", "email"), "", "", Rewrite.ALL));
 
         assertThat(record().layers()).isEmpty();
+    }
+
+    @Test
+    void aTaskDoesNotRemoveTheLayersOfOtherHerds() {
+        complete(begin(TABLE, content("", "email"), "", "", Rewrite.ALL));
+
+        Dataset same = Dataset.of("other", TABLE.uri(), Schemes.RELEASED).orElseThrow();
+        editor.complete(begin(same, content("k", "email"), "", "", Rewrite.ALL), now, now, now);
+
+        assertThat(forms("email", "")).containsExactly("");
+    }
+
+    @Test
+    void aReaderOfUnknownRowsMayGetClearValues() {
+        complete(begin(TABLE, Content.UNKNOWN, "", "", Rewrite.NONE));
+        complete(begin(TABLE, content("k", "email"), "", "", Rewrite.NONE));
+
+        StoredInput input = StoredInput.of(TABLE, Periods.ALL, editor.records(), Schemes.RELEASED);
+
+        assertThat(input.column("email").orElseThrow().forms()).hasSize(2).contains(Form.CLEAR);
+        assertThat(input.content().column("email")).isEqualTo(input.column("email"));
+    }
+
+    @Test
+    void aViewOmitsTheRecordsOfOtherHerds() {
+        complete(begin(TABLE, content("k", "email"), "", "", Rewrite.ALL));
+
+        for (DatasetRecords it : List.of(editor.records(), stored())) {
+            assertThat(it.only("shop"::equals).in("")).hasSize(1);
+            assertThat(it.only("other"::equals).in("")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k, true, false", "k, false, true", "'', true, true"})
+    void aCopyOfPseudonymsThatPrecedesTheImportIsNotWeak(
+            String inputKey, boolean during, boolean weak) {
+        Dataset input = dataset("csv:///raw.csv");
+        complete(begin(input, content(inputKey, "email"), "", "", Rewrite.ALL));
+        editor.start(now);
+        editor.imported(now.plusSeconds(during ? 10 : 0));
+        now = now.plusSeconds(1);
+        complete(
+                new DatasetWrite(
+                        TABLE,
+                        editor.add(content("", "email")),
+                        Periods.ALL,
+                        "",
+                        "Copy",
+                        "sink",
+                        List.of(input.id()),
+                        Rewrite.NONE));
+
+        assertThat(WeakLayer.of(stored(), record(), content("k", "email"))).hasSize(weak ? 1 : 0);
+    }
+
+    private DatasetRecords stored() {
+        BarnImage empty = BarnImage.EMPTY;
+        return DatasetRecords.of(
+                new BarnImage(
+                        0,
+                        new TreeMap<>(Map.of("shop", Herd.named("shop"))),
+                        empty.contracts(),
+                        empty.dags(),
+                        empty.runs(),
+                        empty.assignments(),
+                        empty.recorded(),
+                        empty.governance().withDatasets(editor.entries()),
+                        empty.bookmarks(),
+                        empty.progress(),
+                        empty.automation(),
+                        empty.nodes()));
     }
 
     @Test

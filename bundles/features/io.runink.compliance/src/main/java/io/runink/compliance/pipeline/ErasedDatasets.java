@@ -81,7 +81,7 @@ public final class ErasedDatasets {
             ends.stream()
                     .filter(it -> contains(it, place))
                     .forEach(it ->
-                            more.computeIfAbsent(periods(it.dataset(), place), _ -> new HashSet<>())
+                            more.computeIfAbsent(it.dataset().periodsOf(place), _ -> new HashSet<>())
                                     .add(it.dataset()));
         }
         add(more);
@@ -172,22 +172,6 @@ public final class ErasedDatasets {
                                 end.dataset().uri(), "file://" + place.name(), schemes));
     }
 
-    /** Returns the partition in the name of a file, or else all of them. */
-    private static Periods periods(Dataset dataset, DatasetName place) {
-        String pattern = DatasetName.of(dataset.uri()).map(DatasetName::name).orElse("");
-        for (String digits : List.of("????-??-??T??", "????-??-??", "????-??")) {
-            int at = pattern.indexOf(digits);
-            if (at >= 0) {
-                // After a wildcard, the position of the partition is unknown.
-                return pattern.lastIndexOf('*', at) < 0
-                                && at + digits.length() <= place.name().length()
-                        ? Periods.of(place.name().substring(at, at + digits.length()))
-                        : Periods.ALL;
-            }
-        }
-        return Periods.ALL;
-    }
-
     /** Lifts a suppression, and records that in each source of the herd that has subject keys. */
     public static void lift(ServiceContext context, String herd, String erasure, Runnable effect) {
         Barn barn = context.platformBarn();
@@ -205,23 +189,6 @@ public final class ErasedDatasets {
 
     private static void lifted(
             ServiceContext context, DatasetRecords records, String herd, String erasure) {
-        new DatasetChangeLog(context)
-                .record(
-                        records.in(herd)
-                                .filter(it -> it.layers().isEmpty())
-                                .filter(it ->
-                                        it.changes().stream()
-                                                        .anyMatch(change ->
-                                                                change.reference().equals(erasure))
-                                                || records
-                                                        .content(it, Periods.ALL)
-                                                        .columns()
-                                                        .stream()
-                                                        .anyMatch(Content.Column::key))
-                                .map(DatasetRecord::dataset)
-                                .toList(),
-                        Periods.ALL,
-                        Cause.LIFT,
-                        erasure);
-    }
+new DatasetChangeLog(context).record(ErasureChanges.liftedIn(records, herd, erasure), Periods.ALL, Cause.LIFT, erasure);
+}
 }

@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.refresh.footprint.ErasureImport;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
@@ -98,10 +99,7 @@ public final class StateReader {
         BarnImage image = context.platformBarn().image();
         RunGroups runs = RunGroups.of(new StoredRuns(context).summarize(RunGroups.ALL));
         // While a cluster has older nodes, records would have to be derived for each evaluation.
-        DatasetRecords records =
-                context.platformBarn().recordsDatasets()
-                        ? StoredDatasets.read(context, image)
-                        : DatasetRecords.of(image);
+        DatasetRecords records = context.platformBarn().recordsDatasets() ? records(context, image) : DatasetRecords.of(image);
         List<QuarantineService.OpenRows> rejected =
                 runs.irregular().isEmpty() && runs.plain().isEmpty()
                         ? List.of()
@@ -198,8 +196,16 @@ public final class StateReader {
     public void importHistory() {
         ServiceContext context = platform();
         if (context.platformBarn().recordsDatasets()) {
-            DatasetRecords _ = StoredDatasets.read(context);
+            DatasetRecords _ = records(context, context.platformBarn().image()); } }
+
+    private DatasetRecords records(ServiceContext context, BarnImage image) {
+        DatasetRecords records = StoredDatasets.read(context, image);
+        if (records.erasuresImported() || !records.imported()) {
+            return records;
         }
+        context.files().require(FileKind.ERASURES);
+        new ErasureImport(records, context.plugins().schemes()).store(erasures.get().all(), context.platformBarn());
+        return DatasetRecords.of(context.platformBarn().image());
     }
 
     private ServiceContext platform() {

@@ -65,6 +65,7 @@ final class StoredColumns {
     private final ServiceContext context;
     private final DatasetRecords records;
     private final CatalogEntry entry;
+private final Predicate<String> readable;
     private final List<DatasetRecord> own;
 
     /** What the contracts of the readers declare. */
@@ -86,6 +87,7 @@ final class StoredColumns {
         this.context = context;
         this.records = records;
         this.entry = entry;
+this.readable = readable;
         Set<String> names = entry.ids().stream().map(it -> it.name()).collect(Collectors.toSet());
         this.own =
                 records.in("")
@@ -193,8 +195,7 @@ final class StoredColumns {
                         it.dag().node(use.node()) instanceof Node.Sink sink
                                 ? new RunUse(
                                                 it,
-                                                endpoint.definition().bindings().partitioned(""),
-                                                records,
+                                                endpoint.definition().bindings().partitioned(""), records.only(readable),
                                                 _ -> "")
                                         .content(sink)
                                 : it.declared((Node.Source) it.dag().node(use.node())));

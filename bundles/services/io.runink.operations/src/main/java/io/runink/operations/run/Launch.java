@@ -1,5 +1,6 @@
 package io.runink.operations.run;
 
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
 import io.runink.api.dag.Dag;
@@ -86,6 +87,7 @@ public final class Launch {
     }
 
     private void admit() {
+ StoredDatasets.beforeRun(context);
         for (ExecutablePipeline pipeline : pipelines) {
             DagArchive archive = pipeline.archive();
             registry.admit(

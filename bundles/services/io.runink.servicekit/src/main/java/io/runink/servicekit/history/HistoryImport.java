@@ -17,6 +17,7 @@ import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.DatasetWrite.Rewrite;
+import io.runink.dataset.LostChanges;
 import io.runink.dataset.Periods;
 import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RecordEditor;
@@ -119,7 +120,38 @@ final class HistoryImport {
             applyBefore(Instant.EPOCH.plusNanos((week + 1) * WEEK_NANOS), events);
         }
         applyBefore(Instant.MAX, events);
+        // Few homes have such a pipeline, and the others need not read their history again.
+        if (dags.values().stream()
+                .flatMap(Optional::stream)
+                .anyMatch(it -> !losing(it, _ -> true).isEmpty())) {
+            runs.summarize(LastRejections.ALL).forEach(this::addLoss);
+        }
         return editor.records();
+    }
+
+    private Set<String> losing(Dag dag, Predicate<String> rejecting) {
+        return LostChanges.retained(dag)
+                ? Set.of()
+                : LostChanges.sinks(dag, context.plugins(), rejecting, Set.of());
+    }
+
+    private void addLoss(RunDefinition run, LastRejections last) {
+        Dag dag = dag(run.dag()).orElse(null);
+        if (dag == null) {
+            return;
+        }
+        DatasetChange change =
+                new DatasetChange(
+                        DatasetChange.Cause.LOST_CHANGE,
+                        Periods.of(run.partition()),
+                        last.run().from(),
+                        last.run().until(),
+                        last.run().run(),
+                        DatasetChange.owner(run.scenario(), run.bindings()));
+        for (String sink : losing(dag, last.nodes()::contains)) {
+            PipelineUse use = pipeline(run, dag);
+            use.dataset(use.dag().node(sink)).ifPresent(it -> editor.change(it, change));
+        }
     }
 
     private static SortedSet<Long> weeks(RunGroups groups) {
@@ -313,17 +345,36 @@ final class HistoryImport {
             editor.begin(write, event.from());
         } else {
             editor.complete(write, event.from(), event.until(), Instant.MAX);
+            if (event.report().outputs().containsKey(write.node())) {
+                editor.replaceInOtherHerds(write);
+            }
         }
-        boolean last = event.until().equals(event.report().until());
+        if (event.outcome() == Outcome.REREAD) {
+            RunDefinition run = event.group().definition();
+            editor.reread(
+                    write,
+                    event.from(),
+                    event.until(),
+                    event.report().run(),
+                    DatasetChange.owner(run.scenario(), run.bindings()));
+        }
+        // An unfinished run has no group, and logs its change when it ends.
+        boolean last =
+                event.group().runs().findAny().isPresent()
+                        && event.until().equals(event.report().until());
         if (last && (write.rewrite() == Rewrite.ALL || changed(write, event))) {
             DatasetChange.Cause cause =
                     event.group().definition().replay()
                             ? DatasetChange.Cause.REPLAY
                             : DatasetChange.Cause.RUN;
-            String run = event.report().run();
             editor.change(
                     write,
-                    new DatasetChange(cause, write.periods(), event.from(), event.until(), run));
+                    new DatasetChange(
+                            cause,
+                            write.periods(),
+                            event.from(),
+                            event.until(),
+                            event.report().run()));
         }
     }
 

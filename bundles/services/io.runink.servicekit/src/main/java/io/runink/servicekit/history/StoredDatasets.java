@@ -1,5 +1,8 @@
 package io.runink.servicekit.history;
 
+import io.runink.api.error.RuninkException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
 import io.runink.dataset.Content;
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
  * check those before exposing a record.
  */
 public final class StoredDatasets {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoredDatasets.class);
 
     /** A second import would be harmless, but would take as long as the first. */
     private static final Object IMPORT = new Object();
@@ -49,6 +54,20 @@ public final class StoredDatasets {
         return DatasetRecords.of(barn.image());
     }
 
+    /**
+     * Imports the earlier runs of a home without a server, so that a run knows the content of its
+     * inputs. A failure does not prevent the run, because the records then only overstate.
+     */
+    public static void beforeRun(ServiceContext context) {
+        try {
+            if (!context.kernel().server() && context.platformBarn().recordsDatasets()) {
+                DatasetRecords _ = read(context);
+            }
+        } catch (RuninkException e) {
+            LOG.warn("the earlier runs were not imported: {}", e.getMessage());
+        }
+    }
+
     /** Runs continue meanwhile. After an interruption, the next import repeats all steps. */
     private static void importHistory(ServiceContext context, Barn barn) {
         // Any update makes later runs record their own datasets.
@@ -58,9 +77,7 @@ public final class StoredDatasets {
         List<DatasetRecord> records = derived.in("").map(it -> it.before(since)).toList();
         List<Content> contents =
                 records.stream()
-                        .flatMap(it ->
-                                Stream.concat(
-                                        it.layers().stream().map(Layer::content),
+                        .map(DatasetRecord::inAnyVersion).flatMap(it -> Stream.concat(it.layers().stream().map(Layer::content),
                                         it.readers().stream().map(DatasetRecord.Reader::content)))
                         .distinct()
                         .filter(derived::has)

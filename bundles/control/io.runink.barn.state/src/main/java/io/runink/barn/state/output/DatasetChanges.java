@@ -11,6 +11,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.Periods;
@@ -103,6 +104,11 @@ public final class DatasetChanges {
                         .minusAll(put.removed()));
     }
 
+    /** Returns the entries of a restored backup, which lack the erasures that followed it. */
+    public static SortedMap<String, String> restored(SortedMap<String, String> entries) {
+        return TreePMap.fromSortedMap(entries).minus(DatasetRecords.ERASURES);
+    }
+
     private void keep(String run, String update) {
         if (!update.isEmpty() && DatasetUpdate.parse(update) instanceof DatasetUpdate.Begin) {
             pending.put(PENDING + run, update);
@@ -124,7 +130,8 @@ public final class DatasetChanges {
         editor.start(now);
         // The Barn always retains its latest runs, so a home without any has nothing to import.
         if (image.runs().isEmpty()) {
-            editor.imported();
+            editor.imported(now);
+            editor.erasuresImported();
         }
     }
 
@@ -183,6 +190,7 @@ public final class DatasetChanges {
             if (ended.status() == RunStatus.COMPLETED) {
                 // No other run can publish to the same outputs during a commit.
                 editor.complete(write, from(run), now, Instant.MAX);
+                editor.replaceInOtherHerds(write);
                 if (write.changesRows(ended.report())) {
                     editor.change(write, change(write, run));
                 }
@@ -227,7 +235,8 @@ public final class DatasetChanges {
             }
             case DatasetUpdate.Secret it -> editor.secret(it);
             case DatasetUpdate.Import it -> it.records().forEach(editor::merge);
-            case DatasetUpdate.Imported _ -> editor.imported();
+            case DatasetUpdate.Imported _ -> editor.imported(now);
+            case DatasetUpdate.ErasuresImported _ -> editor.erasuresImported();
         }
     }
 
