@@ -249,7 +249,7 @@ final class RecordEditorTest {
     void aViewOmitsTheRecordsOfOtherHerds() {
         complete(begin(TABLE, content("k", "email"), "", "", Rewrite.ALL));
 
-        for (DatasetRecords it : List.of(editor.records(), stored())) {
+        for (DatasetRecords it : List.of(editor.records(), storedRecords())) {
             assertThat(it.only("shop"::equals).in("")).hasSize(1);
             assertThat(it.only("other"::equals).in("")).isEmpty();
         }
@@ -275,10 +275,11 @@ final class RecordEditorTest {
                         List.of(input.id()),
                         Rewrite.NONE));
 
-        assertThat(WeakLayer.of(stored(), record(), content("k", "email"))).hasSize(weak ? 1 : 0);
+        assertThat(WeakLayer.of(storedRecords(), record(), content("k", "email")))
+                .hasSize(weak ? 1 : 0);
     }
 
-    private DatasetRecords stored() {
+    private DatasetRecords storedRecords() {
         BarnImage empty = BarnImage.EMPTY;
         return DatasetRecords.of(
                 new BarnImage(

@@ -107,6 +107,16 @@ final class DatasetChangesTest {
     }
 
     @Test
+    void aRestoredBackupLacksOnlyTheLaterErasures() {
+        var entries = barn.image().governance().datasets();
+
+        assertThat(entries).containsKey(DatasetRecords.ERASURES);
+        assertThat(DatasetChanges.restored(entries))
+                .doesNotContainKey(DatasetRecords.ERASURES)
+                .hasSize(entries.size() - 1);
+    }
+
+    @Test
     void anAbandonedCommitMayHaveChangedTheDataset() {
         commit("r2");
 

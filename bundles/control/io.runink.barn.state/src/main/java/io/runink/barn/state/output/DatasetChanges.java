@@ -240,23 +240,10 @@ public final class DatasetChanges {
         }
     }
 
-    /** Logs that a run has read all rows again, unless the layers already show that. */
     private void logReread(DatasetWrite write, String id) {
         RunRecord run = image.runs().get(id);
-        if (run != null
-                && !replays(id)
-                && RunAttributes.of(run.origin()).restarts()
-                && write.periods().all()
-                && write.rewrite() != DatasetWrite.Rewrite.ALL) {
-            editor.change(
-                    write,
-                    new DatasetChange(
-                            DatasetChange.Cause.REREAD,
-                            Periods.NONE,
-                            from(id),
-                            now,
-                            id,
-                            owner(id)));
+        if (run != null && !replays(id) && RunAttributes.of(run.origin()).restarts()) {
+            editor.reread(write, from(id), now, id, owner(id));
         }
     }
 
