@@ -3996,6 +3996,7 @@ export interface components {
             runs: string[];
         };
         FormMask: {
+            assumed: boolean;
             method: string;
             precision: string;
             replaced: boolean;

@@ -38,7 +38,7 @@ function ranges(all: readonly string[]): string {
 
 /** Describes a form, and which rows have it unless all of them do. */
 function storedAs({ masks, rows, partitions }: Form, only: boolean): string {
-  const steps = masks.map((it) => it.method + (it.precision && ` to ${it.precision}`) + (it.secret && ` (${it.replaced ? "an earlier value of " : ""}secret ${it.secret})`));
+  const steps = masks.map((it) => (it.assumed ? "assumed " : "") + it.method + (it.precision && ` to ${it.precision}`) + (it.secret && ` (${it.replaced ? "an earlier value of " : ""}secret ${it.secret})`));
   const where = rows === "latest" && (only || partitions.length === 0) ? "" : ` in ${rows === "latest" ? "rows" : ROWS[rows]}${partitions.length > 0 ? ` of ${ranges(partitions)}` : ""}`;
   return (steps.join(", then ") || "clear") + where;
 }

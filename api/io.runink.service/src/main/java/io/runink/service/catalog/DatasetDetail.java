@@ -129,8 +129,10 @@ public record DatasetDetail(
      * @param precision the detail that a generalization retains; empty for the default
      * @param secret the name of the secret of a pseudonym or token; otherwise empty
      * @param replaced whether the secret has received another value since
+     * @param assumed whether only the contract of a source states that it was applied
      */
-    public record FormMask(String method, String precision, String secret, boolean replaced) {}
+    public record FormMask(
+            String method, String precision, String secret, boolean replaced, boolean assumed) {}
 
     /** The keys of the first and the last hour of a period, such as {@code 2027-01-04T00}. */
     public record HourRange(String first, String last) {}

@@ -19,11 +19,16 @@ import io.runink.control.binding.StoredMaskCheck;
 import io.runink.control.error.ControlError;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
+import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetId;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.DatasetWrite.Rewrite;
 import io.runink.dataset.Form;
 import io.runink.dataset.Periods;
 import io.runink.dataset.RecordEditor;
+import io.runink.dataset.WeakLayer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +46,7 @@ final class StoredMaskCheckTest {
 
     private RecordEditor editor = started(Instant.EPOCH);
     private Instant now = Instant.EPOCH;
+    private String writer = "load";
 
     /** Returns an editor for a home whose runs have recorded their datasets since a time. */
     private static RecordEditor started(Instant since) {
@@ -78,9 +84,9 @@ final class StoredMaskCheckTest {
                         editor.add(new Content(Content.Kind.LISTED, List.of(email), List.of())),
                         Periods.ALL,
                         "",
-                        "load",
+                        writer,
                         "sink",
-                        List.of(),
+                        List.of(DatasetId.any("shop")),
                         rewrite),
                 now,
                 now,
@@ -167,9 +173,9 @@ final class StoredMaskCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    NONE | 0 | and follow its instructions
+                    NONE | 0 | if it appends
                     KEYS | 0 | --accept 'load'
-                    KEYS | 9 | write to a new dataset
+                    KEYS | 9 | again if it overwrites
                     """)
     void theRemedyDependsOnWhatARefreshCanDo(Rewrite rewrite, int upgraded, String remedy) {
         editor = started(Instant.ofEpochSecond(upgraded));
@@ -179,6 +185,38 @@ final class StoredMaskCheckTest {
         assertThat(refusal(EMAIL, "", EMAIL))
                 .contains(remedy, "a contract without 'stored-masks'")
                 .doesNotContain("replace");
+    }
+
+    @Test
+    void noAcceptanceIsAdvisedWhileARefreshCanRewriteOtherRows() {
+        write(Rewrite.NONE);
+        write(Rewrite.KEYS, new Form.Mask(Masking.PARTIAL, "", "", ""));
+
+        assertThat(refusal(EMAIL, "", EMAIL)).contains("'partial'").doesNotContain("--accept");
+    }
+
+    @Test
+    void theRemedyNamesTheScenarioThatHasTakenOver() {
+        write(Rewrite.NONE);
+        writer = "renamed";
+        write(Rewrite.KEYS, redacted(false));
+
+        assertThat(refusal(EMAIL, "", EMAIL)).contains("--accept 'renamed'");
+    }
+
+    @Test
+    void noRefreshIsAdvisedForRowsThatAUserHasKept() {
+        write(Rewrite.NONE);
+        write(Rewrite.NONE, redacted(false));
+        DatasetRecords records = editor.records();
+        DatasetRecord record = records.in("").findFirst().orElseThrow();
+        Content masked = records.content(record.layers().getLast().content());
+        String kept = WeakLayer.reference(WeakLayer.of(records, record, masked), false);
+        editor.change(
+                record.dataset(),
+                new DatasetChange(DatasetChange.Cause.ACCEPTANCE, Periods.ALL, now, now, kept));
+
+        assertThat(refusal(EMAIL, "", EMAIL)).contains("new dataset").doesNotContain("refresh");
     }
 
     @Test

@@ -42,17 +42,18 @@ public record ClaimedMask(
     /**
      * Stored rows that do not have a claimed mask.
      *
+     * @param writer the scenario that is responsible for them now
      * @param form the weaker form of their values; empty if their content is unknown
      */
-    public record Contradiction(Dataset dataset, Layer layer, Optional<Form> form, Rows rows) {}
+    public record Contradiction(Dataset dataset, String writer, Optional<Form> form, Rows rows) {}
 
-    /** How the rows of a contradiction can be removed, from the easiest to the hardest. */
+    /** How the rows of a contradiction can be removed. A later kind must be resolved first. */
     public enum Rows {
-        /** A refresh writes them again, or says why it cannot. */
-        CURRENT,
         /** A refresh has left them. A user can remove them, and confirm that. */
         LEFT_OVER,
-        /** No refresh is offered for them, because too little is known about them. */
+        /** A refresh writes them again, or says why it cannot. */
+        CURRENT,
+        /** No refresh is offered, because a user has kept them, or too little is known. */
         UNTRACKED,
         /** They are in the earlier versions of a table. */
         EARLIER_VERSION
@@ -82,7 +83,9 @@ public record ClaimedMask(
                     Optional<Form> form = weaker(stored, mask, UnaryOperator.identity());
                     if (form.isPresent() || content.kind() == Content.Kind.UNKNOWN) {
                         Rows rows = rows(records, record, layer, form);
-                        weaker.add(new Contradiction(record.dataset(), layer, form, rows));
+                        weaker.add(
+                                new Contradiction(
+                                        record.dataset(), writer(record, layer), form, rows));
                     }
                     written |= content.kind() == Content.Kind.LISTED && !stored.isEmpty();
                     proven &= weaker(stored, mask, Form::proven).isEmpty();
@@ -151,10 +154,28 @@ public record ClaimedMask(
         }
         boolean imported = layer.until().isBefore(records.since().orElse(Instant.MAX));
         boolean shared = record.id().name().startsWith(DatasetRecords.SHARED);
-        if (form.isEmpty() || shared || (layer.residual() && imported)) {
+        if (form.isEmpty()
+                || shared
+                || (layer.residual() && imported)
+                || kept(records, record, layer)) {
             return Rows.UNTRACKED;
         }
         return layer.residual() ? Rows.LEFT_OVER : Rows.CURRENT;
+    }
+
+    /** An acceptance that has not removed a layer still ends all refreshes of it. */
+    private static boolean kept(DatasetRecords records, DatasetRecord record, Layer layer) {
+        Content latest = records.content(record.layers().getLast().content());
+        return WeakLayer.of(records, record, latest).stream()
+                .anyMatch(it -> it.layer().equals(layer) && it.acceptance() != null);
+    }
+
+    /** A scenario that has taken over all rows of another, as after a renaming, replaces it. */
+    private static String writer(DatasetRecord record, Layer layer) {
+        boolean active =
+                record.layers().stream()
+                        .anyMatch(it -> !it.residual() && it.pipeline().equals(layer.pipeline()));
+        return (active ? layer : record.layers().getLast()).pipeline();
     }
 
     private static List<DatasetRecord> records(

@@ -165,11 +165,11 @@ final class DatasetDetailTest {
                 .extracting(StoredForm::masks, StoredForm::rows, StoredForm::partitions)
                 .containsExactly(
                         tuple(
-                                List.of(new FormMask("pseudonym", "", "pepper", false)),
+                                List.of(new FormMask("pseudonym", "", "pepper", false, false)),
                                 RowAge.LATEST,
                                 List.of("2026-01-04")),
                         tuple(
-                                List.of(new FormMask("pseudonym", "", "pepper", true)),
+                                List.of(new FormMask("pseudonym", "", "pepper", true, false)),
                                 RowAge.EARLIER,
                                 List.of("2026-01-03")),
                         tuple(List.of(), RowAge.EARLIER, List.of("2026-01-01 to 2026-01-02")));
@@ -179,6 +179,15 @@ final class DatasetDetailTest {
                         tuple(ContentKind.WRITTEN, List.of("2026-01-01 to 2026-01-04")),
                         tuple(ContentKind.UNKNOWN, List.of("2025-12-01")));
         assertThat(Json.text(days)).doesNotContain("f00d");
+    }
+
+    @Test
+    void aMaskThatOnlyAContractStatesIsAssumed() {
+        Form claimed = new Form(List.of(new Form.Mask(Masking.REDACT, "", "", "", true)));
+        store("demo", PEOPLE, List.of(layer(email(claimed), "", 1, false)));
+
+        assertThat(show("people").protection().getFirst().forms().getFirst().masks())
+                .containsExactly(new FormMask("redact", "", "", false, true));
     }
 
     @Test
@@ -200,7 +209,7 @@ final class DatasetDetailTest {
                 .extracting(StoredForm::masks, StoredForm::rows)
                 .containsExactly(
                         tuple(
-                                List.of(new FormMask("pseudonym", "", "pepper", true)),
+                                List.of(new FormMask("pseudonym", "", "pepper", true, false)),
                                 RowAge.LATEST),
                         tuple(List.of(), RowAge.LEFTOVER));
         assertThat(people.changes())

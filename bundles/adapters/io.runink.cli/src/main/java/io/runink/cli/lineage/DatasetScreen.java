@@ -156,7 +156,8 @@ record DatasetScreen(Session session, DatasetDetail detail) {
     private static String mask(FormMask mask) {
         String secret =
                 (mask.replaced() ? "an earlier value of " : "") + "secret '" + mask.secret() + "'";
-        return mask.method()
+        return (mask.assumed() ? "assumed " : "")
+                + mask.method()
                 + (mask.precision().isEmpty() ? "" : " to " + mask.precision())
                 + (mask.secret().isEmpty() ? "" : " (" + secret + ")");
     }

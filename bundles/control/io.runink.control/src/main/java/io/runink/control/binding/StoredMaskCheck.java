@@ -40,7 +40,7 @@ public record StoredMaskCheck(
 
     /** The remedy that needs no change of the stored rows. */
     private static final String MASK_AGAIN =
-            "read it with its URI and a contract without 'stored-masks', and mask the column";
+            "read the dataset with its URI and a contract without 'stored-masks', and mask the column";
 
     /** Throws the first problem of each source. */
     public void require() {
@@ -104,7 +104,6 @@ public record StoredMaskCheck(
     }
 
     private Problem weaker(ClaimedMask claim) {
-        // The rows that are the hardest to remove decide the remedy.
         Contradiction found =
                 Collections.max(claim.contradictions(), Comparator.comparing(Contradiction::rows));
         String form = found.form().map(StoredMaskCheck::describe).orElse("in an unknown form");
@@ -119,20 +118,23 @@ public record StoredMaskCheck(
     }
 
     private String remedy(Contradiction found) {
-        String pipeline = found.layer().pipeline();
+        String pipeline = found.writer();
         boolean own = found.dataset().id().herd().equals(herd);
         String writer = own ? "scenario '" + pipeline + "'" : "the writer in another herd";
         String refresh = "runi refresh '" + found.dataset().template() + "'";
         return switch (found.rows()) {
             case CURRENT ->
-                    "deploy or run %s with this mask, run \"%s\", and follow its instructions"
-                            .formatted(writer, refresh);
+                    "deploy or run %s with this mask, and run \"%s\";".formatted(writer, refresh)
+                            + " if it appends, let it write to a new dataset";
             case LEFT_OVER ->
                     "delete or mask the earlier versions and deleted keys that a refresh has left,"
                             + (own
                                     ? " and run \"%s --accept '%s'\"".formatted(refresh, pipeline)
                                     : " and let the writer's herd accept that in a refresh");
-            case UNTRACKED -> "let " + writer + " write to a new dataset";
+            case UNTRACKED ->
+                    "run "
+                            + writer
+                            + " again if it overwrites these rows, and otherwise let it write to a new dataset";
             case EARLIER_VERSION -> "read the current version of the table";
         };
     }

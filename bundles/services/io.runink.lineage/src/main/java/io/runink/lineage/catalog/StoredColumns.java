@@ -289,7 +289,8 @@ this.readable = readable;
                 mask.method().text(),
                 mask.precision(),
                 mask.key(),
-                differs || replacedSince(mask.key(), in.written()));
+                differs || replacedSince(mask.key(), in.written()),
+                mask.claimed());
     }
 
     private boolean replacedSince(String secret, @Nullable Instant written) {
