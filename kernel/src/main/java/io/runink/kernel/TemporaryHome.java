@@ -32,6 +32,7 @@ public final class TemporaryHome implements AutoCloseable {
                     "barn restore",
                     "config set",
                     "demo",
+                    "deploy",
                     "herd apply",
                     "herd init",
                     "new",

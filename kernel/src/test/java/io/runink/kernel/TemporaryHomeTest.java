@@ -91,6 +91,7 @@ final class TemporaryHomeTest {
                 "apply plan.json",
                 "--env prod apply",
                 "demo",
+                "deploy --dag x.jar --name x",
                 "herd init x",
                 "--json herd apply x.herd",
                 "plugin install x",
