@@ -65,7 +65,7 @@ public record TriggerReview(
             new ScheduleChange(image, stored.get(it.key()), it, triggers, now)
                     .warning()
                     .ifPresent(warnings::add);
-            if (it.trigger().news()) {
+            if (it.trigger().news() || it.rules().partition() != Partition.NONE) {
                 datasets(it)
                         .ifPresent(reader -> {
                             Producers producers =
@@ -75,6 +75,10 @@ public record TriggerReview(
                                             this::datasets,
                                             image,
                                             triggers.partitions());
+                            warnings.addAll(ofArithmetic(reader, producers));
+                            if (!it.trigger().news()) {
+                                return;
+                            }
                             warnings.addAll(ofPartitions(reader, producers));
                             producers
                                     .missing(null)
@@ -153,6 +157,19 @@ public record TriggerReview(
         }
         warnings.addAll(ofZones(reader, producers));
         return warnings;
+    }
+
+    private static List<Problem> ofArithmetic(DeploymentDatasets reader, Producers producers) {
+        Deployment deployment = reader.deployment();
+        return reader.inputs().stream()
+                .filter(it -> it.window().computed() && !producers.of(it).isEmpty())
+                .map(it ->
+                        ControlError.UNDETERMINED_PARTITION.problem(
+                                ("deployment '%s' computes a date from a placeholder, so triggers and states may"
+                                                + " overlook partitions that source '%s' reads")
+                                        .formatted(deployment.name(), it.source().name()),
+                                "write the bounds with offsets, such as '{day-7}' or '{month}-01'"))
+                .toList();
     }
 
     private static List<Problem> ofZones(DeploymentDatasets reader, Producers producers) {

@@ -2,13 +2,18 @@ package io.runink.refresh.footprint;
 
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.DatasetUri;
+import io.runink.api.dag.PartitionKey;
+import io.runink.api.deploy.Partition.TimeWindow;
+import io.runink.api.files.Glob;
 import io.runink.service.history.EndedRun;
+import io.runink.support.partition.Window;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +40,40 @@ public final class InputFiles {
     public static boolean differ(Footprint.Input input, EndedRun run) {
         List<Path> files = of(input);
         EndedRun.Read read = run.inputs().get(input.source().name());
+        List<Path> selected = selected(input, files);
+        if (selected.size() < files.size()) {
+            // The report has only the totals, which the files of other periods change too.
+            return (read != null && !input.incremental() && files.size() < read.files())
+                    || redirected(input, selected, run.from())
+                    || selected.stream().anyMatch(it -> changed(it).isAfter(run.from()));
+        }
         return (read != null && !input.incremental() && !files.isEmpty() && replaced(files, read))
                 || (!input.partitioned() && redirected(input, files, run.from()))
                 || files.stream().anyMatch(it -> changed(it).isAfter(run.from()));
+    }
+
+    /** Omits the files whose names show that they have no rows of the period that is selected. */
+    private static List<Path> selected(Footprint.Input input, List<Path> files) {
+        Footprint.Selection selection = input.selection();
+        Path root = DatasetUri.file(input.uri()).map(it -> it.path()).orElse(null);
+        if (selection == null || selection.named() || selection.cumulative() || root == null) {
+            return files;
+        }
+        int wildcard = Glob.firstWildcard(root.toString());
+        int fixed = wildcard < 0 ? root.toString().length() : wildcard;
+        return files.stream()
+                .filter(file -> {
+                    List<PartitionKey> keys =
+                            Window.keysIn(
+                                    file.toString()
+                                            .substring(Math.min(fixed, file.toString().length())));
+                    return keys.isEmpty()
+                            || keys.stream()
+                                    .anyMatch(it ->
+                                            TimeWindow.of(it, ZoneOffset.UTC)
+                                                    .sharesKeys(selection.hours()));
+                })
+                .toList();
     }
 
     /**

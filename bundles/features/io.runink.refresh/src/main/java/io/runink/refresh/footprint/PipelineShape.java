@@ -16,6 +16,8 @@ import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RunUse;
 import io.runink.service.run.RunDefinition;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.support.Sha256;
+import io.runink.support.partition.DeploymentDatasets;
 import io.runink.support.partition.Window;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -37,6 +41,7 @@ public final class PipelineShape {
 
     final Dag compiled;
     final String digest;
+    private final String code;
     private final Map<String, Route> routes;
 
     /** The DAG with unfilled placeholders. */
@@ -55,7 +60,8 @@ public final class PipelineShape {
         Plugins plugins = context.plugins();
         this.compiled = compiled;
         this.digest = definition.dag();
-        this.routes = Route.of(compiled, definition.dag(), definition.bindings(), plugins);
+        this.code = code(compiled);
+        this.routes = Route.of(compiled, code, definition.bindings(), plugins);
         this.bindings = definition.bindings();
         this.analysis =
                 () ->
@@ -68,6 +74,33 @@ public final class PipelineShape {
         this.open = definition.bindings().partitioned("").effective(compiled);
         String text = open.nodes().toString() + open.edges();
         this.cumulative = UPPER_BOUND.matcher(text).find() && !LOWER_BOUND.matcher(text).find();
+    }
+
+    /**
+     * Omits the triggers, the placement, and the text of the scenario files, which other scenarios
+     * share.
+     */
+    static String code(Dag dag) {
+        SortedMap<String, String> sources = new TreeMap<>(dag.sources());
+        sources.keySet().removeIf(it -> it.endsWith(".dsl"));
+        SortedMap<String, String> labels = new TreeMap<>(dag.labels());
+        labels.remove(DeploymentDatasets.COMPLETE);
+        return Sha256.hex(
+                List.of(
+                                labels,
+                                dag.contracts(),
+                                dag.nodes(),
+                                dag.edges(),
+                                dag.requirements(),
+                                sources,
+                                dag.authorities(),
+                                dag.parameters())
+                        .toString());
+    }
+
+    /** Returns whether two pipelines differ only in what cannot change their rows. */
+    public boolean sameCode(PipelineShape other) {
+        return code.equals(other.code);
     }
 
     /** Returns the key that the partitions of a definition share. */

@@ -78,7 +78,9 @@ final class Obsolescence {
             if (!built.equals(run) && !rebuilt) {
                 continue;
             }
-            if (!used.dag().equals(wanted.dag()) && codeDiffers(earlier, job.footprint(), output)) {
+            if (!used.dag().equals(wanted.dag())
+                    && !sameCode(earlier, job.footprint())
+                    && codeDiffers(earlier, job.footprint(), output)) {
                 return CODE;
             }
             if (!used.bindings().parameters().equals(wanted.bindings().parameters())
@@ -87,6 +89,12 @@ final class Obsolescence {
             }
         }
         return "";
+    }
+
+    private static boolean sameCode(Footprint earlier, Footprint now) {
+        return earlier.shape() != null
+                && now.shape() != null
+                && earlier.shape().sameCode(now.shape());
     }
 
     /** A change that no route shows may concern any output. */

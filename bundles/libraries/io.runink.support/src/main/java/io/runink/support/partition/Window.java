@@ -36,8 +36,9 @@ import java.util.stream.Collectors;
  *     offset only marks the start, as in a month to date
  * @param named whether they are in the dataset's URI. Names match by their keys, whereas rows of a
  *     shared dataset match by their instants
+ * @param computed whether an expression derives other dates from them, so that it may be wrong
  */
-public record Window(List<String> placeholders, boolean named) {
+public record Window(List<String> placeholders, boolean named, boolean computed) {
 
     /** The window of a dataset that all partitions use in the same way. */
     public static final Window OWN = new Window(List.of(), false);
@@ -69,6 +70,11 @@ public record Window(List<String> placeholders, boolean named) {
 
     public Window {
         placeholders = List.copyOf(placeholders);
+    }
+
+    /** Creates a window that its placeholders describe completely. */
+    public Window(List<String> placeholders, boolean named) {
+        this(placeholders, named, false);
     }
 
     /**
@@ -192,8 +198,9 @@ public record Window(List<String> placeholders, boolean named) {
 
     /** Without an upper bound, the rows extend to those of the partition itself. */
     private static Window selecting(List<String> texts) {
+        List<String> shifted = texts.stream().map(DateArithmetic::asOffsets).toList();
         List<String> all =
-                texts.stream()
+                shifted.stream()
                         .map(it -> EXCLUDED.matcher(it).replaceAll(Window::preceding))
                         .flatMap(it -> PartitionKey.placeholders(it).stream())
                         .collect(Collectors.toCollection(ArrayList::new));
@@ -201,7 +208,10 @@ public record Window(List<String> placeholders, boolean named) {
         if (lower > 0 && lower == all.size()) {
             all.add(PARTITION);
         }
-        return new Window(all.stream().distinct().toList(), false);
+        return new Window(
+                all.stream().distinct().toList(),
+                false,
+                shifted.stream().anyMatch(DateArithmetic::remains));
     }
 
     /** The rows before <code>{day+1}</code> end with <code>{day}</code>. */

@@ -28,6 +28,9 @@ final class WindowLabelTest {
                     sql | query | from t, (select '{day}' as wanted) where d = wanted | {day}
                     sql | query | from t where age(d, cast('{day}' as date)) = 0 | {day}
                     sql | query | from t where d in ('{day-1}', '{day}') | {day-1} {day}
+                    sql | query | from t where d between date '{day}' - interval 2 day and '{day}' | {day-2} {day}
+                    sql | query | from t where d < '{day-1}'::date + INTERVAL '1 week' | {day+5}
+                    sql | query | from t where d = cast('{day}' as date) - 1 | {day-1}
                     derive | loaded | '{day}' |
                     derive | recent | d = '{day}' | {day}
                     """)
@@ -51,6 +54,30 @@ final class WindowLabelTest {
 
         assertThat(Window.read(dag, source, "csv://in.csv").placeholders())
                 .isEqualTo(read == null ? List.of() : List.of(read.split(" ", -1)));
-        assertThat(Window.written(dag, sink, "csv://out.csv").placeholders()).contains("{day}");
+        assertThat(Window.written(dag, sink, "csv://out.csv").placeholders())
+                .containsAnyOf("{day}", String.valueOf(read));
+        assertThat(Window.read(dag, source, "csv://in.csv").computed())
+                .isEqualTo(value.contains("age("));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    d > date '{day}' - interval 1 month | true
+                    d > date '{day}' - 7 * 4 | true
+                    date '{day}' - d < 3 | true
+                    d >= date_trunc('month', date '{day}') | true
+                    d > dateadd(day, -3, '{day}') | true
+                    at > timestamp('{day}T00:00:00Z') - duration('48h') | true
+                    at > '{hour}:00'::timestamp - interval '1' day | false
+                    d < date '{month}-01' + interval 1 month | false
+                    date_trunc('day', at) = '{day}' -- today | false
+                    '{day}' + '.csv' | false
+                    """)
+    void arithmeticThatIsNoOffsetIsNoticed(String expression, boolean remains) {
+        assertThat(DateArithmetic.remains(DateArithmetic.asOffsets(expression))).isEqualTo(remains);
     }
 }
