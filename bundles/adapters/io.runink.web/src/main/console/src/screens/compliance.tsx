@@ -56,7 +56,7 @@ function AllData() {
       <div class="block">
         <Section title="Personal data locations" aside={<Evidence of={personal.data} name="personal" />}>
           <Read answer={personal}>{({ columns }) => columns.length === 0 ? <None>No personal data found.</None> : (
-            <Table foot={columns.some((it) => it.assumed) && "An assumed column could not be traced, so it has the labels of all its inputs."} head={<tr><th class="grow">Dataset</th><th>Column</th><th>Values</th><th class="wide">Mask</th><th class="wide">Pipeline</th></tr>}>
+            <Table foot={columns.some((it) => it.assumed) && "An assumed column could not be traced, so it has the labels of all its inputs, or only a contract states its mask."} head={<tr><th class="grow">Dataset</th><th>Column</th><th>Values</th><th class="wide">Mask</th><th class="wide">Pipeline</th></tr>}>
               <Rows items={columns} columns={5} row={(it, i) => <tr key={i}><td class="name"><a href={to(["lineage"], { dataset: `${it.dataset}.${it.column}` })}><FileName of={it.dataset} /></a><Place of={it.dataset} /></td><td class="code"><a href={to(["compliance", "column"], { column: `${it.dataset}.${it.column}` })} title="Show access history">{plain(it.column)}</a></td><td>{it.state}{it.assumed && <>, <span class="is-waits">assumed</span></>}</td><td class="wide">{it.rule || <span class="zero">–</span>}</td><td class="wide">{it.role} by {plain(it.pipeline)}</td></tr>} />
             </Table>
           )}</Read>

@@ -48,7 +48,7 @@ public record DatasetName(String namespace, String name) {
     }
 
     /**
-     * Returns whether a URI or a path only stands in for a dataset: it discards rows, or it is a
+     * Returns whether a URI or a path is a substitute for a dataset: it discards rows, or it is a
      * temporary file of an internal run. No record, lineage or report lists such a location.
      */
     public static boolean standIn(String location) {

@@ -137,8 +137,8 @@ record ReportScreen(Session session) {
     void masking(MaskingReport report) {
         Table table = new Table("DATASET", "COLUMN", "MASK", "VALUES", "KEY");
         for (PersonalDataColumn it : report.columns()) {
-            table.row(
-                    shown(it.name()), it.column(), it.rule(), it.state().text(), orDash(it.key()));
+            String values = it.state().text() + (it.assumed() ? ", assumed" : "");
+            table.row(shown(it.name()), it.column(), it.rule(), values, orDash(it.key()));
         }
         print(table);
         line("Scanned " + report.scanned().size() + " files for card numbers.");

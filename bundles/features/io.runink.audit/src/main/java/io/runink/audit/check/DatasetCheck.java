@@ -225,7 +225,7 @@ record DatasetCheck(ContractComparer comparer, Path root, Results results) {
             return Optional.of(
                     CheckError.PERSONAL_UNMARKED.at(
                             place,
-                            column + "is said to be masked, but " + from + " writes it unmasked",
+                            column + "is declared as masked, but " + from + " writes it unmasked",
                             "mask it there, or remove it from the label '"
                                     + AppliedMask.Stored.LABEL
                                     + "'"));

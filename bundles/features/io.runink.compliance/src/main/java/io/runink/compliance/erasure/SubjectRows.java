@@ -271,7 +271,7 @@ final class SubjectRows {
         String dataset = by.dataset(context, source).uri();
         boolean untraced = !key.masked(contract).isEmpty() && !inputs.followed(by, source);
         if (untraced && search.canRead(by, source) && search.exists(by, source)) {
-            // Another system has written these rows, so nothing confirms their masks.
+            // An external system has written these rows, so nothing confirms their masks.
             Optional.of(key.claimed(contract))
                     .filter(it -> !it.isEmpty())
                     .flatMap(it -> sources.find(by, source, it))

@@ -76,7 +76,7 @@ public final class StoredMasks {
                 .toList();
     }
 
-    /** Returns the columns that a run masks, and that earlier rows have in clear. */
+    /** Returns the columns that a run masks, and that are unmasked in earlier rows. */
     public Stream<String> clear(PipelineRun by, Node.Sink sink) {
         return weak(by, sink).stream()
                 .flatMap(it -> it.weaker().stream())

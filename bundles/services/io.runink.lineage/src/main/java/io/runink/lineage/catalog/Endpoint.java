@@ -23,7 +23,7 @@ record Endpoint(
         @Nullable DatasetSchema schema,
         boolean varies) {
 
-    /** What the node does with the dataset. */
+    /** The way in which the node uses the dataset. */
     enum Role {
         READS,
         /** A sink replaces rows, so even a run without rows changes it. */

@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds the datasets that the task of a pipeline has last reported. They stand in for a
- * declaration, and include the outputs of skipped parts, which have no record. Thread-safe.
+ * Finds the datasets that the task of a pipeline has last reported. They replace a declaration, and
+ * include the outputs of skipped parts, which have no record. Thread-safe.
  */
 final class PipelineParts {
 

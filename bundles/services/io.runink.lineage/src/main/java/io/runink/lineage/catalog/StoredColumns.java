@@ -65,10 +65,10 @@ final class StoredColumns {
     private final ServiceContext context;
     private final DatasetRecords records;
     private final CatalogEntry entry;
-private final Predicate<String> readable;
+    private final Predicate<String> readable;
     private final List<DatasetRecord> own;
 
-    /** What the contracts of the readers declare. */
+    /** The contents that the contracts of the readers declare. */
     private final List<Rows> declared;
 
     /** The latest first. */
@@ -87,7 +87,7 @@ private final Predicate<String> readable;
         this.context = context;
         this.records = records;
         this.entry = entry;
-this.readable = readable;
+        this.readable = readable;
         Set<String> names = entry.ids().stream().map(it -> it.name()).collect(Collectors.toSet());
         this.own =
                 records.in("")
@@ -195,7 +195,8 @@ this.readable = readable;
                         it.dag().node(use.node()) instanceof Node.Sink sink
                                 ? new RunUse(
                                                 it,
-                                                endpoint.definition().bindings().partitioned(""), records.only(readable),
+                                                endpoint.definition().bindings().partitioned(""),
+                                                records.only(readable),
                                                 _ -> "")
                                         .content(sink)
                                 : it.declared((Node.Source) it.dag().node(use.node())));
