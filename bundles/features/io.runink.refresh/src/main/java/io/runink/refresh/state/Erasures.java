@@ -36,6 +36,9 @@ final class Erasures {
     /** The first build after a time among the partitions that share a bookmark with a job. */
     private final Map<List<Object>, Instant> sharedBuilds = new HashMap<>();
 
+    /** The latest partitions of the bookmarks behind which only a user can remove erased rows. */
+    private final Set<Job> blocked = new HashSet<>();
+
     Erasures(JobGraph graph) {
         this.graph = graph;
     }
@@ -48,6 +51,13 @@ final class Erasures {
     /** Returns whether a branch may still have rows that were erased upstream. */
     boolean pending(Branch branch) {
         return of(branch).stream().anyMatch(it -> it.applied().equals(StateRules.OPEN));
+    }
+
+    /**
+     * Returns whether a reread would hide the erased rows of any partition with a job's bookmark.
+     */
+    boolean blocksReread(Job job) {
+        return blocked.contains(job.representative());
     }
 
     boolean concern(Branch branch) {
@@ -85,6 +95,9 @@ final class Erasures {
                         .filter(it -> !cleaned(branch, it))
                         .forEach(it -> follow(branch, input, false, it).ifPresent(missed::add));
             }
+        }
+        if (missed.stream().anyMatch(it -> it.open() && !it.correctable())) {
+            blocked.add(branch.job.representative());
         }
         return missed;
     }

@@ -98,6 +98,7 @@ final class StateRules {
     /** A reread covers the whole job, and must not hide the changes that it cannot apply. */
     private Optional<JobState> correctable(Branch branch, List<MissedRows> open) {
         return open.isEmpty()
+                        || gaps.erasures.blocksReread(branch.job)
                         || branch.job.branches.stream()
                                 .flatMap(it -> gaps.missed(it).stream())
                                 .anyMatch(it -> it.open() && !it.correctable())

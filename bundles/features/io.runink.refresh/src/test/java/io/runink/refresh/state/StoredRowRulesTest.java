@@ -310,6 +310,33 @@ final class StoredRowRulesTest {
     }
 
     @Test
+    void aRereadDoesNotHideTheErasedRowsOfAnEarlierPartition() {
+        job("copy", "2026-03-01", input(DATABASE + "source", true), "UPSERT", 1).past = true;
+        erase("source", 2);
+        Job latest = job("copy", DAY, input(DATABASE + "source", true), "UPSERT", 3);
+        BookmarkUse shared = BookmarkUse.of(jobs);
+        for (Job job : jobs) {
+            job.shared = shared;
+            Footprint.Output table =
+                    new Footprint.Output(
+                            "out", DATABASE + "copy", false, WriteEffect.UPSERT, List.of());
+            job.extend(job.footprint().with(job.footprint().inputs(), List.of(table)));
+        }
+        change("copy", DatasetChange.Cause.LOST_CHANGE, Periods.ALL, 4, "");
+        assertThat(cause(latest)).isEqualTo(Cause.UNCORRECTABLE);
+
+        jobs.forEach(it -> it.accepted.add(at(3)));
+        assertThat(cause(latest)).isEqualTo(Cause.LOST_CHANGE);
+    }
+
+    private Cause cause(Job job) {
+        JobGraph graph = Evaluation.graph(jobs, editor.records());
+        return Objects.requireNonNull(
+                        StateRules.of(graph, (_, _) -> false).get(job.branches.getFirst()))
+                .cause();
+    }
+
+    @Test
     void anErasureOutlastsTheRunsBeforeIt() {
         store("log", "", false, 1);
         erase("source", 2);
