@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Validates triggers and computes when they are due. Has no side effects. */
 public interface Triggers {
@@ -93,6 +94,14 @@ public interface Triggers {
 
         /** Returns whether a second run of a partition would append its rows again. */
         boolean appends();
+
+        /**
+         * Returns a test of whether an appended output has a partition's rows, even from a manual
+         * run or a removed deployment of the same scenario.
+         */
+        default Predicate<PartitionKey> appended() {
+            return _ -> false;
+        }
 
         /** Returns whether a partition has an unfinished run, even of a user or a backfill. */
         boolean running(PartitionKey partition);

@@ -304,7 +304,7 @@ final class PartitionEvents {
         List<PartitionKey> keys = new ArrayList<>(found.changed());
         if (consumed.isEmpty()) {
             // The partitions that have completed are assumed to have read their files.
-            keys.removeIf(deployed.complete()::contains);
+            keys.removeIf(inputs.appended().or(deployed.complete()::contains));
         } else if (!known.comparable()) {
             // A file that was moved into place keeps its time.
             String last = at(known.until()).text();

@@ -16,7 +16,10 @@ import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.scheme.Schemes;
 import io.runink.dataset.DatasetChange;
+import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.Layer;
+import io.runink.dataset.Periods;
 import io.runink.support.partition.DeploymentDatasets;
 import io.runink.support.partition.Producers;
 import io.runink.support.run.DatasetTriggers;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +115,29 @@ public final class DeploymentInputs {
                                                 it.uri(), producer.output().pattern(), schemes));
     }
 
+    /** See {@link TriggerInputs#appended}. */
+    static Predicate<PartitionKey> appended(DeploymentDatasets own, List<DatasetRecord> records) {
+        List<String> scenarios =
+                own.deployment().members().stream().map(Deployment::scenario).toList();
+        Predicate<PartitionKey> any = _ -> false;
+        for (DeploymentDatasets.Output output : own.outputs()) {
+            Periods written =
+                    records.stream()
+                            .filter(it ->
+                                    output.appends()
+                                            && DatasetOverlap.exists(
+                                                    it.uri(), output.pattern(), own.schemes()))
+                            .flatMap(it -> it.layers().stream())
+                            .filter(it -> scenarios.contains(it.pipeline()) && !it.periods().all())
+                            .map(Layer::periods)
+                            .reduce(Periods.NONE, Periods::plus);
+            any =
+                    any.or(it ->
+                            Periods.of(output.window().of(it, own.zone())).minus(written).none());
+        }
+        return any;
+    }
+
     private record View(DeploymentDatasets datasets, Producers producers, BarnImage image)
             implements TriggerInputs {
 
@@ -151,6 +178,15 @@ public final class DeploymentInputs {
         @Override
         public boolean appends() {
             return datasets.outputs().stream().anyMatch(DeploymentDatasets.Output::appends);
+        }
+
+        @Override
+        public Predicate<PartitionKey> appended() {
+            return appends()
+                    ? DeploymentInputs.appended(
+                            datasets,
+                            DatasetRecords.of(image).in(datasets.deployment().herd()).toList())
+                    : _ -> false;
         }
 
         @Override
