@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 """Times the 1,000-row example beside an earlier build, and looks for growth over many runs.
 
-A time is that of the whole 'runi run' command. CPU time is that of all processes that this
-script has caused, including servers and slices, so it is also usable on a busy machine. The builds
-take turns. Each needs a prepared distribution, which './runi --version' makes.
+A time is that of the whole 'runi run' command. CPU time is that of the whole machine, because
+slices are not children of the command, so the machine must otherwise be idle. The builds take
+turns. Each needs a prepared distribution, which './runi --version' makes.
 """
 
 import argparse
-import ctypes
 import hashlib
 import json
 import os
@@ -18,7 +17,7 @@ import tempfile
 import time
 import zipfile
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -30,7 +29,6 @@ EXAMPLE = ["--scenario", "features/trade_cdm.dsl", "--contract", "contracts/Trad
 # The first run starts the slices, and the second still loads classes.
 UNTIMED_RUNS = 2
 SAMPLES = 10
-PR_SET_CHILD_SUBREAPER = 36
 
 
 @dataclass(frozen=True)
@@ -41,22 +39,10 @@ class Cost:
     cpu: float
 
 
-def descendants_cpu() -> float:
-    """Includes the processes that have ended. Orphans count, because this process adopts them."""
-    ticks: dict[int, list[int]] = {}
-    children: dict[int, list[int]] = {}
-    for stat in Path("/proc").glob("[0-9]*/stat"):
-        with suppress(OSError):
-            fields = stat.read_text().rpartition(")")[2].split()
-            ticks[int(stat.parent.name)] = [int(it) for it in fields[11:15]]
-            children.setdefault(int(fields[1]), []).append(int(stat.parent.name))
-
-    def below(pid: int) -> int:
-        return sum(ticks[pid][2:]) + sum(
-            sum(ticks[it][:2]) + below(it) for it in children.get(pid, [])
-        )
-
-    return below(os.getpid()) / os.sysconf("SC_CLK_TCK")
+def machine_cpu() -> float:
+    fields = [int(it) for it in Path("/proc/stat").read_text().split()[1:8]]
+    idle = fields[3] + fields[4]
+    return (sum(fields) - idle) / os.sysconf("SC_CLK_TCK")
 
 
 class Workspace:
@@ -93,11 +79,11 @@ class Workspace:
 
     def runs(self, count: int) -> Cost:
         """Returns the mean cost of consecutive runs."""
-        cpu, start = descendants_cpu(), time.monotonic()
+        start, cpu = time.monotonic(), machine_cpu()
         for _ in range(count):
             if self.command("run", "--dag", "dag.jar")["rows"]["read"] != 1000:
                 raise SystemExit("a run did not read 1,000 rows")
-        return Cost((time.monotonic() - start) / count, (descendants_cpu() - cpu) / count)
+        return Cost((time.monotonic() - start) / count, (machine_cpu() - cpu) / count)
 
     def first_run(self) -> Cost:
         with self.server():
@@ -116,10 +102,8 @@ def median(costs: list[Cost]) -> Cost:
 
 
 def row(name: str, costs: list[Cost]) -> None:
-    cells = [f"{it.elapsed:.3f} s, CPU {it.cpu:.3f} s" for it in costs]
-    ratio = [
-        f"{costs[0].elapsed / it.elapsed:.3f}, CPU {costs[0].cpu / it.cpu:.3f}" for it in costs[1:]
-    ]
+    cells = [f"{it.elapsed:.3f} s, CPU {it.cpu:.2f} s" for it in costs]
+    ratio = [f"{costs[0].elapsed / costs[1].elapsed:.3f}"] if len(costs) > 1 else []
     print("| " + " | ".join([name, *cells, *ratio]) + " |", flush=True)
 
 
@@ -211,7 +195,6 @@ def main() -> None:
         os.environ.pop(variable, None)
     # No kernel remains after a command.
     os.environ["CI"] = "true"
-    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     with tempfile.TemporaryDirectory() as own, tempfile.TemporaryDirectory() as other:
         builds = [Workspace(options.runi.resolve(), Path(own))]
         if options.soak:
