@@ -23,7 +23,7 @@ final class PartitionBits {
         if (bits.isEmpty()) {
             offset = first;
         } else if (first < offset) {
-            // Room for further ones keeps the copies rare.
+            // Spare capacity makes further copies rare.
             int shift = offset - first + bits.length();
             BitSet shifted = new BitSet();
             bits.stream().forEach(it -> shifted.set(it + shift));

@@ -115,7 +115,7 @@ public final class Series {
                 && it.outputs().stream().noneMatch(out -> out.effect() == WriteEffect.UNKNOWN);
     }
 
-    /** No partition may replace another's rows, and a URI must not have a key of its own. */
+    /** No partition may replace another's rows, and a URI must not contain a fixed key. */
     private boolean separatesPartitions() {
         List<DeploymentDatasets.Input> inputs = candidate.datasets().inputs();
         List<DeploymentDatasets.Output> outputs = candidate.datasets().outputs();

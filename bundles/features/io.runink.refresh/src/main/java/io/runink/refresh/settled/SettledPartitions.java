@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which partitions of each {@link Series} are evaluated: those that are not settled, and
- * those that they read. It describes one moment, and can only grow.
+ * those that they read. It serves one evaluation, and can only grow.
  */
 public final class SettledPartitions {
     private record Read(Series series, DeploymentDatasets.Input input, Place place) {}
