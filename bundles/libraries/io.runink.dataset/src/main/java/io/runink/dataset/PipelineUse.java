@@ -46,6 +46,7 @@ public final class PipelineUse {
     private final ColumnLabels labels;
     private final SinkColumns sinks;
     private final Map<String, Optional<Dataset>> datasets = new HashMap<>();
+    private final Map<String, Boolean> tables = new HashMap<>();
     private final Map<String, List<Content.Label>> protection = new HashMap<>();
 
     /**
@@ -180,11 +181,15 @@ public final class PipelineUse {
         return names;
     }
 
+    /** Each column needs the answer, and finding it searches the installed plugins. */
     private boolean isTable(Node.Sink sink) {
-        return dataset(sink)
-                .flatMap(it -> DatasetName.of(it.uri()))
-                .filter(it -> it.type(schemes).equals("TABLE"))
-                .isPresent();
+        return tables.computeIfAbsent(
+                sink.name(),
+                _ ->
+                        dataset(sink)
+                                .flatMap(it -> DatasetName.of(it.uri()))
+                                .filter(it -> it.type(schemes).equals("TABLE"))
+                                .isPresent());
     }
 
     private List<Content.Label> protection(Node node) {
