@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,8 +33,8 @@ final class DatasetHistory implements GeneratedHistory {
 
     private static final int EVENTS = 7;
 
-    /** A repair can reveal the next problem, as when a refresh rejects a row again. */
-    private static final int REPAIRS_MAX = 6;
+    /** A refresh may reject a row again, and each log of a chain takes two rounds. */
+    private static final int REPAIRS_MAX = 8;
 
     private static final Pattern CONSENT = Pattern.compile("add (--repeat|--accept) '([^']+)'");
 
@@ -419,21 +420,8 @@ final class DatasetHistory implements GeneratedHistory {
         correctLostRows();
         for (int round = 0; round < REPAIRS_MAX && !notCurrent().isEmpty(); round++) {
             Runi.Result refresh = herd.run("refresh");
-            List<String> command = new ArrayList<>(List.of("refresh"));
-            CONSENT.matcher(refresh.out() + refresh.err())
-                    .results()
-                    .forEach(it -> Collections.addAll(command, it.group(1), it.group(2)));
             check("refresh: " + refresh.exit());
-            for (ModelDataset table : project.outputs()) {
-                if (table.retainsRows() && names(command, "--accept", table)) {
-                    store.deleteObsoleteRows(table);
-                } else if (table.storage == Storage.APPEND && names(command, "--repeat", table)) {
-                    store.empty(table);
-                }
-            }
-            if (command.size() > 1) {
-                check(command + ": " + herd.run(command.toArray(String[]::new)).exit());
-            }
+            consent(refresh.out() + refresh.err());
             String replayed = resolve(false, true);
             if (!replayed.isEmpty()) {
                 check(replayed);
@@ -443,8 +431,25 @@ final class DatasetHistory implements GeneratedHistory {
         oracle.excused.clear();
     }
 
-    private static boolean names(List<String> command, String option, ModelDataset table) {
-        return Collections.indexOfSubList(command, List.of(option, table.writer().name)) > 0;
+    /** Gives the consent that a refresh has asked for, after correcting the tables. */
+    private void consent(String printed) throws Exception {
+        // As the manual says, a pipeline that needs both is accepted only after it has run again.
+        Map<String, String> options = new LinkedHashMap<>();
+        CONSENT.matcher(printed)
+                .results()
+                .forEach(it -> options.putIfAbsent(it.group(2), it.group(1)));
+        for (ModelDataset table : project.outputs()) {
+            if (table.retainsRows() && "--accept".equals(options.get(table.writer().name))) {
+                store.deleteObsoleteRows(table);
+            } else if (printed.contains(table + "' again, unless you have emptied it")) {
+                store.empty(table);
+            }
+        }
+        List<String> command = new ArrayList<>(List.of("refresh"));
+        options.forEach((pipeline, option) -> Collections.addAll(command, option, pipeline));
+        if (!options.isEmpty()) {
+            check(command + ": " + herd.run(command.toArray(String[]::new)).exit());
+        }
     }
 
     /** Without a dead-letter queue, only a correction in the source delivers a row again. */
