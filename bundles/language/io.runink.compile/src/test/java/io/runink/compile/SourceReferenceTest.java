@@ -199,6 +199,15 @@ final class SourceReferenceTest {
                     csv://lake/all/", mode="append | lake/all | csv://lake/all/
                     csv://lake/all/", mode="append", partition="age | all/ | csv://lake/all/**
                     csv://a.csv | csv://a.csv | csv://a.csv
+                    csv://a/{hour}.csv | a/{day}T*.csv | csv://a/{day}T??.csv
+                    csv://a/{hour}.csv | a/{day-1}*.csv | csv://a/{day-1}T??.csv
+                    csv://a/{hour}.csv | a/{day}T00.csv | csv://a/{day}T00.csv
+                    csv://a/{hour}.csv | a/{month}-*.csv | csv://a/{month}-??T??.csv
+                    csv://a/{hour}.csv | a/{month}-*T06.csv | csv://a/{month}-??T06.csv
+                    csv://a/{day}.csv | a/{month}-*.csv | csv://a/{month}-??.csv
+                    csv://a/{day}.csv | a/{month}-01.csv | csv://a/{month}-01.csv
+                    csv://a/", mode="append", partition="age | a/age={day} | csv://a/age={day}/**
+                    csv://a/", mode="append", partition="age | a/age=7/*.csv | csv://a/age=7/**
                     store://db/x/raw.people | people | store://db:5000/x/raw.people
                     """)
     void theReferenceChoosesThePartitionsAndParameters(String sink, String reference, String uri)
@@ -361,6 +370,9 @@ final class SourceReferenceTest {
             textBlock =
                     """
                     ref="raw.peple" | RNK-COMPILE-120 | did you mean ref="raw.people"?
+                    ref="hits/{month}.csv" | RNK-COMPILE-120 | did you mean ref="hits/{hour}.csv"?
+                    ref="zone/{hour}.csv" | RNK-COMPILE-120 | write the end of a sink's URI
+                    ref="split/id=1" | RNK-COMPILE-124 | write ref="split/age=*"
                     ref="ple" | RNK-COMPILE-120 | did you mean ref=
                     ref="people" | RNK-COMPILE-121 | write ref="raw.people" or ref="old.people"
                     ref="twice" | RNK-COMPILE-121 | with different columns
@@ -387,6 +399,8 @@ final class SourceReferenceTest {
                         @sink("store://db/x/day_{day}")
                         @sink("store://db/x/twice")
                         @sink("store://db/x/sheet", formulas="escape")
+                        @sink("csv://hits/{hour}.csv")
+                        @sink("csv://split/", mode="append", partition="age")
                         @sink("hook://events")\
                         """);
         scenario("other", MASKED + "@step(\"select\", \"id\")\n@sink(\"store://db/x/twice\")");

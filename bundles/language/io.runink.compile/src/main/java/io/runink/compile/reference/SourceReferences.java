@@ -273,24 +273,30 @@ public final class SourceReferences {
             return broken("a file that mentions '" + reference.text() + "'", unparsed.get(), place);
         }
         List<Sink> others = all.stream().filter(it -> !own(it)).toList();
-        Map<String, String> ends = new TreeMap<>();
-        others.forEach(it -> Reference.ends(it.uri()).forEach(end -> ends.put(end, it.uri())));
+        // Placeholders make unrelated names look similar.
+        Map<String, List<String>> stems = new TreeMap<>();
+        for (Sink sink : others) {
+            Reference.ends(sink.uri()).stream()
+                    .filter(it -> !it.matches("/?\\{.*"))
+                    .forEach(it ->
+                            stems.computeIfAbsent(Reference.stem(it), _ -> new ArrayList<>())
+                                    .add(sink.uri()));
+        }
         List<String> uris = others.stream().map(Sink::uri).toList();
         List<String> containing =
                 uris.stream().filter(it -> it.contains(reference.text())).toList();
         List<String> near =
                 containing.isEmpty()
-                        ? EditDistance.nearest(reference.text(), ends.keySet()).stream()
-                                .map(it -> ends.getOrDefault(it, it))
-                                .toList()
+                        ? EditDistance.nearest(Reference.stem(reference.text()), stems.keySet())
+                                .map(stems::get)
+                                .orElse(List.of())
                         : containing;
         return CompileError.REFERENCE_UNKNOWN.at(
                 place,
                 "no other scenario has a sink whose URI ends with '" + reference.text() + "'",
                 !near.isEmpty()
                         ? "did you mean " + suggested(near, others) + "?"
-                        : (uris.isEmpty() ? "" : "write " + suggested(uris, others) + ", or ")
-                                + "read the dataset with its URI and a contract");
+                        : "write the end of a sink's URI, or read the dataset with its URI and a contract");
     }
 
     private static Problem broken(String what, Problem cause, Location place) {
@@ -327,8 +333,35 @@ public final class SourceReferences {
                                     it.problems().getFirst(),
                                     place));
             case Outcome.Done<Dag> it ->
-                    describe(it.value(), sink, reference.read(sink.uri()), tag);
+                    unselectable(reference, (Node.Sink) it.value().node(sink.name()), sink.uri())
+                            .map(remedy ->
+                                    unusable(
+                                            place,
+                                            "'"
+                                                    + sink.uri()
+                                                    + "' does not have the directories of '"
+                                                    + reference.text()
+                                                    + "'",
+                                            remedy))
+                            .orElseGet(() ->
+                                    describe(it.value(), sink, reference.read(sink.uri()), tag));
         };
+    }
+
+    /** Returns a remedy unless the selected directories are the outer ones of a sink, in order. */
+    private static Optional<String> unselectable(Reference reference, Node.Sink sink, String uri) {
+        List<String> columns = sink.options().getOrDefault("partition", List.of());
+        List<String> selected = reference.selected(uri);
+        if (columns.stream().limit(selected.size()).toList().equals(selected)) {
+            return Optional.empty();
+        }
+        String all = columns.stream().map(it -> "/" + it + "=*").collect(Collectors.joining());
+        return Optional.of(
+                "write ref=\""
+                        + Reference.shortest(uri, List.of(uri))
+                        + all
+                        + "\""
+                        + (all.isEmpty() ? "" : ", with a value in place of any asterisk"));
     }
 
     private Outcome<ReferencedDataset> describe(Dag dag, Sink sink, String uri, Tag tag) {

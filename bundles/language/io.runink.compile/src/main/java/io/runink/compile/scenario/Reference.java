@@ -6,21 +6,48 @@ import io.runink.api.scenario.Tag;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The value of {@code ref}, which is the end of a sink's URI. It starts at a slash or a period. In
- * place of a placeholder, it can have another offset or parameter, an asterisk, or a value.
+ * place of a placeholder, it can have another offset or parameter, an asterisk, a value, or a
+ * longer period, as in <code>{day}T*</code>. After a directory, it can select {@code name=value}
+ * directories.
  */
 public record Reference(String text) {
 
     public static final String KEY = "ref";
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+?)(?:[+-]\\d{1,3})?}");
+
+    /** A directory, the subdirectories that it selects, and a pattern for all of their files. */
+    private static final Pattern SELECTION =
+            Pattern.compile("(.+?)/((?:[^/=]+=[^/]+/)+)(?:\\*\\*?(?:\\.\\w+)?/)*");
+
+    private static final String OFFSET = "(?:[+-]\\d{1,3})?}";
+    private static final String HOURS = "(?:T?\\*|T[0-9?]{2})";
+    private static final String DAYS = "(?:-?\\*|-[0-9?]{2})";
+
+    /** The expressions for the hours or days of a longer period. */
+    private static final Map<String, String> PARTS =
+            Map.of(
+                    "hour",
+                            "|\\{day"
+                                    + OFFSET
+                                    + HOURS
+                                    + "|\\{month"
+                                    + OFFSET
+                                    + "(?:-?\\*|"
+                                    + DAYS
+                                    + HOURS
+                                    + ")",
+                    "day", "|\\{month" + OFFSET + DAYS);
 
     /** Returns the reference of a tag, if it is a source that has one. */
     public static Optional<Reference> of(Tag tag) {
@@ -42,7 +69,28 @@ public record Reference(String text) {
     }
 
     private Optional<String> read(String sink, boolean values) {
-        String wanted = withoutSlash(text);
+        Optional<String> whole = read(sink, withoutSlash(text), values);
+        if (whole.isPresent() || !values || !sink.endsWith("/")) {
+            return whole;
+        }
+        Matcher parts = SELECTION.matcher(withoutSlash(text) + "/");
+        return parts.matches()
+                ? read(sink, parts.group(1), true).map(it -> it + parts.group(2))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the columns whose directories it selects, given the URI of a sink that it matches.
+     */
+    public List<String> selected(String sink) {
+        return Stream.of(read(sink).split("/", -1))
+                .skip(sink.chars().filter(it -> it == '/').count())
+                .filter(it -> sink.endsWith("/") && !it.isEmpty())
+                .map(it -> it.replaceFirst("=.*", ""))
+                .toList();
+    }
+
+    private static Optional<String> read(String sink, String wanted, boolean values) {
         // Most sinks are excluded without a regular expression.
         if (!sink.contains("{")) {
             return Optional.of(sink).filter(it -> ends(it).contains(wanted));
@@ -66,11 +114,9 @@ public record Reference(String text) {
         for (MatchResult it : places) {
             boolean partition = Parameter.RESERVED.contains(it.group(1));
             regex.append(Pattern.quote(end.substring(at, it.start())))
-                    .append(
-                            partition
-                                    ? "(\\{" + it.group(1) + "(?:[+-]\\d{1,3})?}"
-                                    : "(\\{[\\w-]+}")
+                    .append(partition ? "(\\{" + it.group(1) + OFFSET : "(\\{[\\w-]+}")
                     .append("|\\*")
+                    .append(values ? PARTS.getOrDefault(it.group(1), "") : "")
                     .append(!values ? ")" : partition ? "|[0-9?*T-]+)" : "|[^/{}]+)");
             at = it.end();
         }
@@ -82,11 +128,28 @@ public record Reference(String text) {
         for (int i = places.size(); i > 0; i--) {
             String written = places.get(i - 1).group();
             // Unlike an asterisk, the pattern does not match other files in the directory.
-            if (given.group(i).equals("*") && !PartitionKey.placeholders(written).isEmpty()) {
-                filled.replace(given.start(i), given.end(i), PartitionKey.pattern(written));
+            if (!PartitionKey.placeholders(written).isEmpty()) {
+                filled.replace(
+                        given.start(i),
+                        given.end(i),
+                        withDigits(given.group(i), PartitionKey.pattern(written)));
             }
         }
         return Optional.of(filled.toString());
+    }
+
+    /** Replaces an asterisk that stands alone, or after a period, with the digits of a key. */
+    private static String withDigits(String given, String key) {
+        if (!given.equals("*") && !given.startsWith("{")) {
+            return given;
+        }
+        String start = given.replace("*T", "-??T").replace("--??", "-??").replaceFirst("\\*$", "");
+        return start + key.substring(PartitionKey.pattern(start).length());
+    }
+
+    /** Returns the start of a reference that names a dataset, without what selects its files. */
+    public static String stem(String text) {
+        return withoutSlash(text.replaceFirst("(?<=[^/])(/?[{*?]|/[^/]*=).*", ""));
     }
 
     /** Returns the references that match a URI literally, the shortest first. */
