@@ -12,6 +12,7 @@ import io.runink.api.plugin.Plugin;
 import io.runink.api.run.Bindings;
 import io.runink.api.task.TaskPart;
 import io.runink.dataset.Content;
+import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.DatasetWrite.Rewrite;
 import io.runink.dataset.Form;
@@ -19,6 +20,7 @@ import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RecordEditor;
 import io.runink.dataset.RunUse;
 import io.runink.dataset.TaskUse;
+import io.runink.dataset.WeakLayer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -159,6 +161,41 @@ final class DatasetContentTest {
                                 "",
                                 "@source(\"json://a.json\", contract=\"Person\")\n@step(\"mask\")\n@sink(\"csv://b.csv\")"))
                 .containsExactly("email YES key [pseudonym people 1 + pseudonym people 2]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, email, 1", "true, email, 1", "false, id, 0", "true, id, 0"})
+    void theNextMaskOfAnInputPredictsItsWeakCopies(boolean rekeyed, String column, int weak)
+            throws IOException {
+        String sink = "@sink(\"csv://raw.csv\")";
+        String plain = "@source(\"csv://in.csv\", contract=\"Plain\")\n";
+        String copy =
+                plain.replace("in.csv", "raw.csv")
+                        + "@step(\"select\", \""
+                        + column
+                        + "\")\n@sink(\"csv://copy/{day}.csv\")";
+        run("", (rekeyed ? LOAD : plain) + sink);
+        run("2027-01-03", copy);
+        secret = "2";
+        RunUse writer = use("", LOAD + sink);
+        RunUse reader = use("2027-01-04", copy);
+
+        reader.assume(
+                reader.dag().nodes(Node.Source.class).findFirst().orElseThrow(),
+                writer.content(writer.dag().nodes(Node.Sink.class).findFirst().orElseThrow()));
+
+        DatasetRecords records = editor.records();
+        assertThat(
+                        WeakLayer.of(
+                                records,
+                                records.find(write(reader, true, false).dataset().id())
+                                        .orElseThrow(),
+                                reader.content(
+                                        reader.dag()
+                                                .nodes(Node.Sink.class)
+                                                .findFirst()
+                                                .orElseThrow())))
+                .hasSize(weak);
     }
 
     @Test

@@ -152,6 +152,14 @@ public final class RunUse {
                         source, database.uri(), table.uri(), table.part(), pipeline.schemes());
     }
 
+    /** Assumes that the rows of a source have been written again with another content. */
+    public void assume(Node.Source source, Content written) {
+        StoredInput now = input(source);
+        inputs.put(
+                source.name(),
+                new StoredInput(written, now.certain(), now.declared(), now.datasets()));
+    }
+
     /** Returns what a sink writes, given what its inputs contain. */
     public Content content(Node.Sink sink) {
         return pipeline.content(sink, this::input, secrets);

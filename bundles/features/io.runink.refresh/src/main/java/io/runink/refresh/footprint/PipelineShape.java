@@ -144,12 +144,26 @@ public final class PipelineShape {
                 .findFirst();
     }
 
-    /** Returns what a sink would write now, from the rows of all partitions of its inputs. */
-    Optional<Content> content(String node, DatasetRecords records, UnaryOperator<String> secrets) {
-        return open.node(node) instanceof Node.Sink sink
-                ? Optional.of(
-                        new RunUse(use(), bindings.partitioned(""), records, secrets).content(sink))
-                : Optional.empty();
+    /**
+     * Returns what a sink would write now, from the rows of all partitions of its inputs.
+     *
+     * @param assumed the contents that replace the recorded ones, by the names of sources
+     */
+    Optional<Content> content(
+            String node,
+            DatasetRecords records,
+            UnaryOperator<String> secrets,
+            Map<String, Content> assumed) {
+        if (!(open.node(node) instanceof Node.Sink sink)) {
+            return Optional.empty();
+        }
+        RunUse run = new RunUse(use(), bindings.partitioned(""), records, secrets);
+        run.dag()
+                .nodes(Node.Source.class)
+                .forEach(source ->
+                        Optional.ofNullable(assumed.get(source.name()))
+                                .ifPresent(it -> run.assume(source, it)));
+        return Optional.of(run.content(sink));
     }
 
     Route route(Node.Sink sink) {

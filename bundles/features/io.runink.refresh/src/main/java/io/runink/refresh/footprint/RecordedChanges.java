@@ -26,7 +26,10 @@ public final class RecordedChanges {
     private final Schemes schemes;
     private final BinaryOperator<String> secrets;
     private final Map<List<String>, Optional<DatasetRecord>> byUri = new HashMap<>();
-    private final Map<List<Object>, List<WeakLayer>> weak = new HashMap<>();
+    private final Map<List<Object>, Optional<Expected>> expected = new HashMap<>();
+
+    /** What a job writes to a dataset, and the stored layers that are less protected. */
+    public record Expected(Content content, List<WeakLayer> weak) {}
 
     /**
      * Creates a view of records.
@@ -95,31 +98,58 @@ public final class RecordedChanges {
     /** Returns the layers of a dataset that are less protected than what a job now writes. */
     public List<WeakLayer> weakLayers(
             RunDefinition job, Footprint footprint, Footprint.Output output, DatasetRecord record) {
-        PipelineShape shape = footprint.shape();
-        return weak.computeIfAbsent(
-                List.of(record.id(), output.node(), shape == null ? job.scenario() : shape),
-                _ ->
-                        wanted(job, shape, output, record)
-                                .map(it -> WeakLayer.of(records, record, it))
-                                .orElse(List.of()));
+        return expected(job, footprint, output, record, Map.of())
+                .map(Expected::weak)
+                .orElse(List.of());
     }
 
-    /** Nothing predicts what a task writes, so its latest rows are the standard. */
+    /**
+     * Compares a dataset with what a job will write to it.
+     *
+     * @param assumed the contents that inputs will have by then, by the names of their sources
+     */
+    public Optional<Expected> expected(
+            RunDefinition job,
+            Footprint footprint,
+            Footprint.Output output,
+            DatasetRecord record,
+            Map<String, Content> assumed) {
+        PipelineShape shape = footprint.shape();
+        return expected.computeIfAbsent(
+                List.of(
+                        record.id(),
+                        output.node(),
+                        shape == null ? job.scenario() : shape,
+                        assumed),
+                _ ->
+                        wanted(job, shape, output, record, assumed)
+                                .map(it -> new Expected(it, WeakLayer.of(records, record, it))));
+    }
+
+    /**
+     * Nothing predicts what a task writes, so its latest rows are the standard, or else the columns
+     * of the same names in its inputs.
+     */
     private Optional<Content> wanted(
             RunDefinition job,
             @Nullable PipelineShape shape,
             Footprint.Output output,
-            DatasetRecord record) {
+            DatasetRecord record,
+            Map<String, Content> assumed) {
         if (record.layers().isEmpty()) {
             return Optional.empty();
         }
         if (shape == null || output.effect() == WriteEffect.UNKNOWN) {
-            return record.layers().reversed().stream()
-                    .filter(it ->
-                            it.pipeline().equals(job.scenario()) && record.layers().size() > 1)
-                    .findFirst()
-                    .map(it -> records.content(it.content()));
+            return !assumed.isEmpty()
+                    ? assumed.values().stream().reduce(Content::plus)
+                    : record.layers().reversed().stream()
+                            .filter(it ->
+                                    it.pipeline().equals(job.scenario())
+                                            && record.layers().size() > 1)
+                            .findFirst()
+                            .map(it -> records.content(it.content()));
         }
-        return shape.content(output.node(), records, name -> secrets.apply(job.herd(), name));
+        return shape.content(
+                output.node(), records, name -> secrets.apply(job.herd(), name), assumed);
     }
 }

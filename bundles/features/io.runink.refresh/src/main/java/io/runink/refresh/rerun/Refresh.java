@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One refresh. It evaluates the states again after each run, so it skips jobs whose inputs stayed
@@ -61,9 +62,10 @@ public final class Refresh {
     private final RefreshRequest request;
     private StateSnapshot snapshot;
 
-    /** The planned steps by the keys of their jobs. Jobs that become due later are not added. */
+    /** The planned steps by the keys of their jobs. Later ones are added only for masks. */
     private final Map<List<String>, RefreshStep> steps = new LinkedHashMap<>();
 
+    private final Set<List<String>> remasking = new HashSet<>();
     private final List<RunDefinition> plannedJobs = new ArrayList<>();
     private final Set<List<String>> selection = new HashSet<>();
     private final Set<String> pipelines = new HashSet<>();
@@ -119,9 +121,29 @@ public final class Refresh {
             boolean uncorrectable =
                     selection.contains(job.key()) && snapshot.state(job).needsUser();
             if (rerun != null || uncorrectable || accepted.contains(job.key())) {
-                job.latest().ifPresent(it -> earlierRuns.add(it.run()));
-                plannedJobs.add(job.definition());
-                steps.put(job.key(), rerun == null ? withoutRun(job) : planned(job, rerun));
+                addStep(job, rerun);
+            }
+        }
+    }
+
+    private void addStep(Job job, @Nullable Rerun rerun) {
+        job.latest().ifPresent(it -> earlierRuns.add(it.run()));
+        plannedJobs.add(job.definition());
+        steps.put(job.key(), rerun == null ? withoutRun(job) : planned(job, rerun));
+    }
+
+    /** An acceptance or a task can reveal weak copies that the plan could not predict. */
+    private void addRemasking() {
+        for (Job job : snapshot.states().keySet()) {
+            if (snapshot.state(job).pending()
+                    && !steps.containsKey(job.key())
+                    && selected(job)
+                    && (job.branches().stream().anyMatch(Branch::hasWeakRows)
+                            || snapshot.graph().upstream(job).stream()
+                                    .map(Job::key)
+                                    .anyMatch(remasking::contains))) {
+                remasking.add(job.key());
+                addStep(job, Rerun.of(job, List.of(), snapshot));
             }
         }
     }
@@ -268,6 +290,7 @@ public final class Refresh {
         // Two refreshes of this node must not both see a job as idle.
         synchronized (reader) {
             snapshot = read(Map.of()).limitedTo(this::wanted);
+            addRemasking();
             List<Job> jobs = jobs();
             jobs.forEach(this::allowReread);
             // Any run of a writer can change a reader's input, so it goes first if it can run.

@@ -99,6 +99,11 @@ public final class Branch {
         return job;
     }
 
+    /** Returns whether its outputs have rows with weaker masks than a run would now write. */
+    public boolean hasWeakRows() {
+        return !history.weak().isEmpty();
+    }
+
     /** Returns the URIs of its outputs. */
     public List<String> written() {
         return footprint.written();

@@ -1,6 +1,9 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.Content;
+import io.runink.dataset.WeakLayer;
 import io.runink.refresh.footprint.Footprint;
+import io.runink.refresh.footprint.RecordedChanges;
 import io.runink.service.history.EndedRun;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.RunGroup.Period;
@@ -37,6 +40,12 @@ final class Gaps {
     /** The periods at whose end a repair or a repetition wrote rows that readers had seen. */
     private final Map<Branch, Set<Period>> rewritten = new HashMap<>();
 
+    /** The contents that outputs must get to have all masks, including the new ones of inputs. */
+    private final Map<Branch, Map<String, Content>> remasked = new HashMap<>();
+
+    /** The jobs whose datasets need such a content, even if only in other partitions. */
+    final Set<Job> weakened = new HashSet<>();
+
     private final PartitionMatcher partitions;
     final Erasures erasures;
 
@@ -46,7 +55,53 @@ final class Gaps {
         for (Branch branch : graph.orderedBranches()) {
             addStored(branch, new StoredRowRules(branch, graph));
             add(branch, graph.edges(branch));
+            addMasks(branch, graph);
         }
+    }
+
+    /** The record of a copy shows that it is weak only after its input has been masked again. */
+    private void addMasks(Branch branch, JobGraph graph) {
+        Map<String, Content> inputs = new HashMap<>();
+        for (JobGraph.Edge edge : graph.edges(branch)) {
+            Footprint.Input input = edge.input();
+            Map<String, Content> written = remasked.get(edge.writer());
+            if (input != null && written != null) {
+                edge.writer()
+                        .footprint
+                        .output(input.uri())
+                        .map(it -> Stream.ofNullable(written.get(it.uri())))
+                        .orElseGet(() -> written.values().stream())
+                        .forEach(it -> inputs.merge(input.source().name(), it, Content::plus));
+            }
+        }
+        if ((inputs.isEmpty() && !branch.hasWeakRows())
+                || branch.job.retired
+                || branch.history.overtaken()) {
+            return;
+        }
+        for (Footprint.Output output : branch.footprint.outputs()) {
+            OutputHistory.expected(branch.job, output, graph.records, inputs)
+                    .ifPresent(it -> addMasks(branch, output, it));
+        }
+    }
+
+    private void addMasks(
+            Branch branch, Footprint.Output output, RecordedChanges.Expected expected) {
+        for (WeakLayer weak : expected.weak()) {
+            if (weak.acceptance() == null) {
+                weakened.add(branch.job);
+                if (OutputHistory.overlaps(weak, output)
+                        && !(branch.job.past && weak.layer().periods().all())) {
+                    remasked.computeIfAbsent(branch, _ -> new HashMap<>())
+                            .put(output.uri(), expected.content());
+                }
+            }
+        }
+    }
+
+    /** Returns whether a branch has copied rows that an input must still mask again. */
+    boolean awaitsMask(Branch branch, JobGraph.Edge edge) {
+        return remasked.containsKey(branch) && remasked.containsKey(edge.writer());
     }
 
     /** Lost and suppressed rows are missing like rejected ones, so their arrival is a repair. */

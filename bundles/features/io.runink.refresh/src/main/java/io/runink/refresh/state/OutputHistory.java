@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.dataset.Content;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.ErasureChanges;
@@ -188,14 +189,9 @@ record OutputHistory(
             DatasetRecord record,
             Writes writes,
             RecordedChanges records) {
-        Footprint newest = job.newest.footprint();
-        boolean same =
-                !job.newest.equals(job)
-                        && records.of(job.definition(), newest, output)
-                                .filter(record::equals)
-                                .isPresent();
         return records
-                .weakLayers(job.definition(), same ? newest : job.footprint(), output, record)
+                .weakLayers(
+                        job.definition(), standard(job, output, record, records), output, record)
                 .stream()
                 .flatMap(it -> own(job, output, it, writes))
                 .filter(it -> !(job.past && it.layer().periods().all()))
@@ -209,6 +205,38 @@ record OutputHistory(
                                                                 .scenario()
                                                                 .equals(it.layer().pipeline())))
                 .toList();
+    }
+
+    /** Returns the version of a job whose masks the rows of an output must have. */
+    private static Footprint standard(
+            Job job, Footprint.Output output, DatasetRecord record, RecordedChanges records) {
+        Footprint newest = job.newest.footprint();
+        boolean same =
+                !job.newest.equals(job)
+                        && records.of(job.definition(), newest, output)
+                                .filter(record::equals)
+                                .isPresent();
+        return same ? newest : job.footprint();
+    }
+
+    /**
+     * Compares the dataset of an output, in all partitions, with what its job will write.
+     *
+     * @param inputs the contents that inputs must get, by the names of their sources
+     */
+    static Optional<RecordedChanges.Expected> expected(
+            Job job,
+            Footprint.Output output,
+            RecordedChanges records,
+            Map<String, Content> inputs) {
+        return records.of(job.definition(), job.footprint(), output)
+                .flatMap(it ->
+                        records.expected(
+                                job.definition(),
+                                standard(job, output, it, records),
+                                output,
+                                it,
+                                inputs));
     }
 
     /** The latest partition also reports the rows of those that no longer have a state. */

@@ -58,6 +58,13 @@ final class Shortcut {
             job.versions.forEach(it -> runs.put(it.runs().definition(), it.footprint()));
             settled.owner(job.definition(), runs).ifPresent(it -> owners.put(job, it));
         }
+        // A new mask upstream also concerns the partitions that keep their reference data.
+        if (graph.orderedBranches().stream().anyMatch(Branch::hasWeakRows)) {
+            new Gaps(graph)
+                    .weakened.stream()
+                            .flatMap(it -> Stream.ofNullable(owners.get(it)))
+                            .forEach(settled::doubt);
+        }
         Set<Job> sensitive = new HashSet<>();
         for (Job job : graph.ordered()) {
             if (!owners.containsKey(job)

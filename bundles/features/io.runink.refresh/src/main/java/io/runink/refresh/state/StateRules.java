@@ -339,6 +339,7 @@ final class StateRules {
                     && (awaited
                             || !edge.frozen()
                             || gaps.erasures.pending(branch)
+                            || gaps.awaitsMask(branch, edge)
                             || gaps.of(edge).stream().anyMatch(it -> it.contains(job.read())))) {
                 Cause cause =
                         other.state() != DatasetState.INCOMPLETE

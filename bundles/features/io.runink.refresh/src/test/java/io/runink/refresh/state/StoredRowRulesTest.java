@@ -401,6 +401,26 @@ final class StoredRowRulesTest {
                 .allMatch(it -> it.cause() == Cause.UPSTREAM_BLOCKED && !it.pending());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, UPSTREAM", "true, NONE"})
+    void pastCopiesAwaitTheNewMaskOfTheirInput(boolean masked, Cause expected) {
+        store("a", "", false, 1);
+        store("copy", DAY, masked, 2);
+        store("second", DAY, masked, 3);
+        store("a", "", true, 5);
+        job("a", "", input(DATABASE + "source", false), "REPLACE", 1);
+        job("copy", DAY, input(DATABASE + "a", false), "REPLACE_PART", 2).past = true;
+        job("second", DAY, input(DATABASE + "copy", false), "REPLACE_PART", 3).past = true;
+
+        assertThat(state("a").due()).isTrue();
+        assertThat(List.of(state("copy"), state("second")))
+                .extracting(JobState::cause)
+                .containsOnly(expected);
+        // The shortcut doubts all partitions of these jobs.
+        assertThat(new Gaps(Evaluation.graph(jobs, editor.records())).weakened)
+                .hasSize(masked ? 1 : 3);
+    }
+
     @Test
     void readersReceiveTheRemovalOfWeakRows() {
         job("a", "", input(DATABASE + "source", true), "UPSERT", 1);
