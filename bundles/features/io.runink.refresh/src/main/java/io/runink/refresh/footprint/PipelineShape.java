@@ -145,25 +145,26 @@ public final class PipelineShape {
     }
 
     /**
-     * Returns what a sink would write now, from the rows of all partitions of its inputs.
+     * Describes a run that would start now, and read all partitions of its inputs.
      *
      * @param assumed the contents that replace the recorded ones, by the names of sources
      */
-    Optional<Content> content(
-            String node,
-            DatasetRecords records,
-            UnaryOperator<String> secrets,
-            Map<String, Content> assumed) {
-        if (!(open.node(node) instanceof Node.Sink sink)) {
-            return Optional.empty();
-        }
+    RunUse run(
+            DatasetRecords records, UnaryOperator<String> secrets, Map<String, Content> assumed) {
         RunUse run = new RunUse(use(), bindings.partitioned(""), records, secrets);
         run.dag()
                 .nodes(Node.Source.class)
                 .forEach(source ->
                         Optional.ofNullable(assumed.get(source.name()))
                                 .ifPresent(it -> run.assume(source, it)));
-        return Optional.of(run.content(sink));
+        return run;
+    }
+
+    /** Returns what a sink would write in such a run. */
+    Optional<Content> content(String node, RunUse run) {
+        return open.node(node) instanceof Node.Sink sink
+                ? Optional.of(run.content(sink))
+                : Optional.empty();
     }
 
     Route route(Node.Sink sink) {

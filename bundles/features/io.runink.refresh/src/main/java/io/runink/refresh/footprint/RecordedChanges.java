@@ -8,6 +8,7 @@ import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.Periods;
+import io.runink.dataset.RunUse;
 import io.runink.dataset.WeakLayer;
 import io.runink.dataset.WriteEffect;
 import io.runink.service.run.RunDefinition;
@@ -27,6 +28,9 @@ public final class RecordedChanges {
     private final BinaryOperator<String> secrets;
     private final Map<List<String>, Optional<DatasetRecord>> byUri = new HashMap<>();
     private final Map<List<Object>, Optional<Expected>> expected = new HashMap<>();
+
+    /** The sinks of a pipeline share the search for the records of its inputs. */
+    private final Map<List<Object>, RunUse> runs = new HashMap<>();
 
     /** What a job writes to a dataset, and the stored layers that are less protected. */
     public record Expected(Content content, List<WeakLayer> weak) {}
@@ -149,7 +153,10 @@ public final class RecordedChanges {
                             .findFirst()
                             .map(it -> records.content(it.content()));
         }
-        return shape.content(
-                output.node(), records, name -> secrets.apply(job.herd(), name), assumed);
+        RunUse run =
+                runs.computeIfAbsent(
+                        List.of(shape, assumed),
+                        _ -> shape.run(records, name -> secrets.apply(job.herd(), name), assumed));
+        return shape.content(output.node(), run);
     }
 }
