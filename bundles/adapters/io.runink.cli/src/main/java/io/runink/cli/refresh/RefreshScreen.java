@@ -53,8 +53,7 @@ public record RefreshScreen(Session session) {
         result.steps().stream()
                 .filter(RefreshStep::acceptable)
                 .map(it ->
-                        ("If you have corrected the earlier rows of '%s', or want to keep"
-                                        + " them, add --accept '%s'.")
+                        ("If you have corrected the earlier rows of '%s', add --accept '%s'." + " Runink does not check them.")
                                 .formatted(it.pipeline(), quoted(it)))
                 .distinct()
                 .forEach(console::line);
