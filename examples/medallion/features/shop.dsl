@@ -30,7 +30,7 @@ Scenario: Bronze
 
 @module(layer="silver", domain="sales")
 Scenario: Silver
-  @source("json://lake/bronze/orders.json", contract="Order", name="orders")
+  @source(ref="bronze/orders.json", name="orders")
   @source("csv://data/customers.csv", contract="Customer", name="customers")
   @step("join", from=["orders", "customers"], on=["customer_id"], kind="inner")
   @step("command", run=["python3", "scripts/score.py"], wire="jsonl", contract="ScoredOrder")

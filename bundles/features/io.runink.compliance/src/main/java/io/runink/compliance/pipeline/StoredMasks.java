@@ -1,7 +1,11 @@
 package io.runink.compliance.pipeline;
 
+import io.runink.api.barn.BarnImage;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
+import io.runink.api.deploy.Deployment;
+import io.runink.api.error.RuninkException;
+import io.runink.api.herd.Herd;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunRecord;
 import io.runink.api.secret.SecretProvider;
@@ -14,10 +18,12 @@ import io.runink.dataset.PipelineUse;
 import io.runink.dataset.RunUse;
 import io.runink.dataset.StoredInput;
 import io.runink.dataset.WeakLayer;
+import io.runink.servicekit.context.DagStore;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.connector.ColumnNames;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +43,7 @@ public final class StoredMasks {
     private final DatasetRecords records;
     private final @Nullable Supplier<SecretProvider> secrets;
     private final Map<String, Optional<PipelineUse>> pipelines = new HashMap<>();
+    private final Map<String, List<PipelineUse>> deployed = new HashMap<>();
 
     /**
      * Reads the records.
@@ -56,24 +64,77 @@ public final class StoredMasks {
         return pipeline(by).flatMap(it -> it.dataset(sink)).flatMap(it -> records.find(it.id()));
     }
 
-    /** Returns the rows of a sink's dataset that are less protected than those of a run. */
+    /**
+     * Returns the rows of a sink's dataset that are less protected than those of a run, or than
+     * those that a newer deployment of its scenario will write.
+     */
     public List<WeakLayer> weak(PipelineRun by, Node.Sink sink) {
         DatasetRecord record = record(by, sink).orElse(null);
         if (record == null) {
             return List.of();
         }
-        RunUse use =
-                new RunUse(
-                        pipeline(by).orElseThrow(),
-                        Bindings.of(by.run()),
-                        records,
-                        name ->
-                                secrets == null
-                                        ? ""
-                                        : log.fingerprint(secrets.get(), by.run().herd(), name));
-        return WeakLayer.of(records, record, use.content(sink)).stream()
+        RunRecord run = by.run();
+        UnaryOperator<String> fingerprints =
+                name -> secrets == null ? "" : log.fingerprint(secrets.get(), run.herd(), name);
+        List<Content> wanted = new ArrayList<>();
+        wanted.add(
+                new RunUse(pipeline(by).orElseThrow(), Bindings.of(run), records, fingerprints)
+                        .content(sink));
+        for (PipelineUse next : deployed.computeIfAbsent(run.run(), _ -> deployed(run))) {
+            RunUse use = new RunUse(next, Bindings.of(run), records, fingerprints);
+            next.dag()
+                    .nodes(Node.Sink.class)
+                    .filter(it ->
+                            next.dataset(it)
+                                    .filter(own -> own.id().equals(record.id()))
+                                    .isPresent())
+                    .forEach(it -> wanted.add(use.content(it)));
+        }
+        return wanted.stream()
+                .flatMap(it -> WeakLayer.of(records, record, it).stream())
                 .filter(it -> !WeakLayer.removed(record, it.layer()))
+                .distinct()
                 .toList();
+    }
+
+    /** Returns the deployed versions of a run's scenario that have another DAG. */
+    private List<PipelineUse> deployed(RunRecord run) {
+        ServiceContext context = log.context();
+        BarnImage image = context.platformBarn().image();
+        Herd herd = image.herds().get(run.herd());
+        return herd == null
+                ? List.of()
+                : image.automation().deployments().values().stream()
+                        .flatMap(it -> it.deployment().members().stream())
+                        .filter(it ->
+                                it.herd().equals(run.herd())
+                                        && it.scenario().equals(run.scenario())
+                                        && !it.dagDigest().equals(run.dagDigest()))
+                        .flatMap(it -> bind(it, herd, run.partition()).stream())
+                        .toList();
+    }
+
+    private Optional<PipelineUse> bind(Deployment it, Herd herd, String partition) {
+        ServiceContext context = log.context();
+        try {
+            return DagStore.ifStored(context, it.dagDigest())
+                    .map(dag ->
+                            new PipelineUse(
+                                    it.herd(),
+                                    dag,
+                                    Bindings.of(
+                                                    herd,
+                                                    dag,
+                                                    it.parameters(),
+                                                    it.inputs(),
+                                                    it.outputs())
+                                            .partitioned(partition),
+                                    Path.of(it.workspace()),
+                                    context.plugins()));
+        } catch (RuninkException _) {
+            // It lacks a value that each run supplies, so its datasets are not known yet.
+            return Optional.empty();
+        }
     }
 
     /** Returns the columns that a run masks, and that are unmasked in earlier rows. */
