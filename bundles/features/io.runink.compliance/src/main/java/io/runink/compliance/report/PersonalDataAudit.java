@@ -168,7 +168,7 @@ public record PersonalDataAudit(
                                 keys,
                                 scanned,
                                 unsearched,
-                                faults,
+                                faults.stream().distinct().toList(),
                                 all.missing(),
                                 evidence));
     }
