@@ -165,7 +165,8 @@ public record TriggerReview(
                 .filter(it -> it.window().computed() && !producers.of(it).isEmpty())
                 .map(it ->
                         ControlError.UNDETERMINED_PARTITION.problem(
-                                ("deployment '%s' computes a date from a placeholder, so triggers and states may"
+                                ("deployment '%s' computes a date from a placeholder, so"
+                                                + " triggers and states may"
                                                 + " overlook partitions that source '%s' reads")
                                         .formatted(deployment.name(), it.source().name()),
                                 "write the bounds with offsets, such as '{day-7}' or '{month}-01'"))

@@ -21,14 +21,17 @@ final class DateArithmetic {
             Pattern.compile(
                     "(?i)"
                             + LITERAL
-                            + "\\s*([+-])\\s*(?:interval\\s*'?(\\d{1,3})'?\\s*(hour|day|week|month)s?\\b'?|(\\d{1,3})\\b)(?!\\s*[*/+.-])");
+                            + "\\s*([+-])\\s*(?:interval\\s*'?(\\d{1,3})'?"
+                            + "\\s*(hour|day|week|month)s?\\b'?|(\\d{1,3})\\b)(?!\\s*[*/+.-])");
 
     private static final Pattern OTHER =
             Pattern.compile(
                     "(?i)"
                             + LITERAL
                             + "\\s*(?:-(?!-)|\\+\\s*(?:interval|duration|to_|\\d))"
-                            + "|\\b(?:(?:date|time|timestamp)_?(?:add|sub|diff|trunc)|add_months|last_day|age)\\s*\\((?:[^()]|cast\\()*'\\{(?:hour|day|month)");
+                            + "|\\b(?:(?:date|time|timestamp)_?(?:add|sub|diff|trunc)"
+                            + "|add_months|last_day|age)"
+                            + "\\s*\\((?:[^()]|cast\\()*'\\{(?:hour|day|month)");
 
     /** The number of a placeholder's units in the unit of an interval, if that is constant. */
     private static final Map<String, Integer> FACTORS =
