@@ -135,7 +135,8 @@ final class RandomHistory {
 
     private void disturb(RandomPipeline it, PartitionKey hour) {
         PartitionKey past = hours.get(random.nextInt(hours.size()));
-        int kind = random.nextInt(editsRecords ? 14 : 8);
+        // A second writer would leave no partition of a long history settled.
+        int kind = random.nextInt(editsRecords ? 14 : isLong ? 7 : 8);
         events.add("disturbance %d of %s in %s, past %s".formatted(kind, it.name(), hour, past));
         if (kind > 2) {
             run(it, hour, it.name(), RunStatus.COMPLETED, 0, null);
