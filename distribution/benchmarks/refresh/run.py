@@ -132,6 +132,14 @@ def create(workspace: Path, options: argparse.Namespace) -> None:
         (workspace / f"features/copy{n}.dsl").write_text("\n".join(lines) + "\n")
 
 
+def shortened(line: str) -> str:
+    """Removes the large parts of a record, on which no state depends."""
+    run = json.loads(line)
+    run["publications"] = run["report"]["steps"] = []
+    run["report"].pop("balance", None)
+    return json.dumps(run, separators=(",", ":"))
+
+
 def copier(line: str, now: datetime, count: int) -> Callable[[datetime, datetime], str]:
     """Returns a function that moves a run to another partition, and gives it another span."""
     run = json.loads(line)
@@ -159,6 +167,7 @@ def fabricate(home: Home, now: datetime, options: argparse.Namespace) -> None:
     """
     history = home.directory / "history"
     lines = [it for file in history.glob("*.jsonl") for it in file.read_text().splitlines()]
+    lines = [shortened(it) for it in lines] if options.short else lines
     real = {json.loads(it)["scenario"]: it for it in lines if f'"{key(now)}"' in it}
     copiers = [copier(real[f"Copy {n}"], now, n) for n in range(options.pipelines)]
     hours = min(options.hours, options.history_mib * 2**20 // sum(map(len, real.values())))
@@ -255,6 +264,7 @@ def main() -> None:
     parser.add_argument("--repeats", type=int, default=7)
     parser.add_argument("--hours", type=int, default=0, help="past partitions; a year has 8760")
     parser.add_argument("--history-mib", type=int, default=1024, help="the history to retain")
+    parser.add_argument("--short", action="store_true", help="records of a quarter of the size")
     parser.add_argument("--triggered", action="store_true", help="dataset triggers, no schedules")
     parser.add_argument("--verify", action="store_true", help="compare with 'status --all'")
     parser.add_argument(
