@@ -1,6 +1,5 @@
 package io.runink.barn.raft;
 
-import io.runink.barn.state.output.DatasetChanges;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnCluster.Part;
 import io.runink.api.barn.BarnImage;
@@ -16,6 +15,7 @@ import io.runink.barn.state.Replay;
 import io.runink.barn.state.Snapshot;
 import io.runink.barn.state.State;
 import io.runink.barn.state.decision.BarnError;
+import io.runink.barn.state.output.DatasetChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

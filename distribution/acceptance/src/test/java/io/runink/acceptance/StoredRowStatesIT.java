@@ -106,10 +106,11 @@ final class StoredRowStatesIT extends ItemPipelines {
         people("2.0.0", PSEUDONYM);
         Path load = folder.resolve("Load.dsl");
         Files.writeString(load, Files.readString(load).replace("@sink", "@step(\"mask\")\n@sink"));
-        runi.run("deploy", "--scenario", "Load.dsl", "--name", "next", "--on-hook", "next").exits(0);
+        runi.run("deploy", "--scenario", "Load.dsl", "--name", "next", "--on-hook", "next")
+                .exits(0);
         assertThat(unmasked()).as("before the deployment runs").containsExactly("note", "note");
         herd.run("deployments", "remove", "next").exits(0);
-assertThat(run("Load", SINCE, "@step(\"mask\")", TARGET + "\"upsert\"").err())
+        assertThat(run("Load", SINCE, "@step(\"mask\")", TARGET + "\"upsert\"").err())
                 .contains("RNK-AGENT-130", "a weaker mask in column 'note'");
         assertThat(herd.states()).containsEntry("k.target", "outdated");
 

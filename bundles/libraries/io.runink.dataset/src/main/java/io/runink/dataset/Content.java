@@ -88,7 +88,14 @@ public record Content(
         }
 
         private Column orClear() {
-            return new Column(name, type, personal, key, required, concat(forms, List.of(Form.CLEAR)), origins);
+            return new Column(
+                    name,
+                    type,
+                    personal,
+                    key,
+                    required,
+                    concat(forms, List.of(Form.CLEAR)),
+                    origins);
         }
 
         private Column named(String other) {
@@ -181,9 +188,13 @@ public record Content(
         return new Content(kind, all, labels, was);
     }
 
-    /** Returns what a reader gets. Rows with unknown content may have clear values in any column. */
+    /**
+     * Returns what a reader gets. Rows with unknown content may have clear values in any column.
+     */
     Content asRead() {
-        return kind != Kind.UNKNOWN ? this : new Content(kind, columns.stream().map(Column::orClear).toList(), labels, was);
+        return kind != Kind.UNKNOWN
+                ? this
+                : new Content(kind, columns.stream().map(Column::orClear).toList(), labels, was);
     }
 
     /** Returns what remains in a table after all rows were updated with other columns. */

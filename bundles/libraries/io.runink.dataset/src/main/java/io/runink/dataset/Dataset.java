@@ -1,11 +1,11 @@
 package io.runink.dataset;
 
-import java.util.List;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.RemoteUri;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -57,7 +57,8 @@ public record Dataset(DatasetId id, String uri, String part) {
             int at = pattern.indexOf(digits);
             if (at >= 0) {
                 // After a wildcard, the position of the partition is unknown.
-                return pattern.lastIndexOf('*', at) < 0 && at + digits.length() <= file.name().length()
+                return pattern.lastIndexOf('*', at) < 0
+                                && at + digits.length() <= file.name().length()
                         ? Periods.of(file.name().substring(at, at + digits.length()))
                         : Periods.ALL;
             }

@@ -44,7 +44,8 @@ public final class DeletingWrites {
 
     private static final Pattern READING =
             Pattern.compile(
-                    "\\b(?:(?<!delete )from|join|using|clone|(?:as|alter|rename) table(?: if exists)?) "
+                    "\\b(?:(?<!delete )from|join|using|clone"
+                            + "|(?:as|alter|rename) table(?: if exists)?) "
                             + NAME);
 
     private static final Pattern QUALIFIED = Pattern.compile("[\\w${}]++(?:\\.[\\w${}]++)+");

@@ -38,14 +38,17 @@ public final class ErasureChanges {
     public static List<Dataset> liftedIn(DatasetRecords records, String herd, String erasure) {
         return records.in(herd)
                 .filter(it -> it.layers().isEmpty())
-                .filter(it -> it.changes().stream().anyMatch(change -> change.reference().equals(erasure)) || hasKey(records, it))
+                .filter(it ->
+                        it.changes().stream().anyMatch(change -> change.reference().equals(erasure))
+                                || hasKey(records, it))
                 .map(DatasetRecord::dataset)
                 .toList();
     }
 
     /** Returns whether a dataset has a subject key, by which an erasure searches it. */
     public static boolean hasKey(DatasetRecords records, DatasetRecord record) {
-        return records.content(record, Periods.ALL).columns().stream().anyMatch(Content.Column::key);
+        return records.content(record, Periods.ALL).columns().stream()
+                .anyMatch(Content.Column::key);
     }
 
     /** Returns the periods of a dataset in which an erasure has found the person. */

@@ -57,7 +57,9 @@ public final class RecordEditor {
 
     /** Notes that no earlier run remains to be imported. */
     public void imported(Instant now) {
-        if (!records.imported()) { texts.put(DatasetRecords.IMPORTED, now.toString()); }
+        if (!records.imported()) {
+            texts.put(DatasetRecords.IMPORTED, now.toString());
+        }
     }
 
     /** Notes that the records have the changes of all erasures. */
@@ -192,7 +194,10 @@ public final class RecordEditor {
     /** Logs that a run has read all rows again, unless the layers already show that. */
     public void reread(DatasetWrite write, Instant from, Instant until, String run, String owner) {
         if (write.periods().all() && write.rewrite() != DatasetWrite.Rewrite.ALL) {
-            change(write, new DatasetChange(DatasetChange.Cause.REREAD, Periods.NONE, from, until, run, owner));
+            change(
+                    write,
+                    new DatasetChange(
+                            DatasetChange.Cause.REREAD, Periods.NONE, from, until, run, owner));
         }
     }
 

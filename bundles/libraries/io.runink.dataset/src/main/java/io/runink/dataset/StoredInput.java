@@ -51,7 +51,9 @@ public record StoredInput(
     }
 
     /** Returns a column as Runink has written it. */
-    public Optional<Content.Column> column(String name) { return written.asRead().column(name); }
+    public Optional<Content.Column> column(String name) {
+        return written.asRead().column(name);
+    }
 
     /**
      * Returns what a reader may have read that began after one lookup, and ended before another.

@@ -53,7 +53,8 @@ public record RefreshScreen(Session session) {
         result.steps().stream()
                 .filter(RefreshStep::acceptable)
                 .map(it ->
-                        ("If you have corrected the earlier rows of '%s', add --accept '%s'." + " Runink does not check them.")
+                        ("If you have corrected the earlier rows of '%s', add --accept '%s'."
+                                        + " Runink does not check them.")
                                 .formatted(it.pipeline(), quoted(it)))
                 .distinct()
                 .forEach(console::line);

@@ -40,7 +40,8 @@ public record StoredMaskCheck(
 
     /** The remedy that needs no change of the stored rows. */
     private static final String MASK_AGAIN =
-            "read the dataset with its URI and a contract without 'stored-masks', and mask the column";
+            "read the dataset with its URI and a contract without 'stored-masks',"
+                    + " and mask the column";
 
     /** Throws the first problem of each source. */
     public void require() {
@@ -134,7 +135,8 @@ public record StoredMaskCheck(
             case UNTRACKED ->
                     "run "
                             + writer
-                            + " again if it overwrites these rows, and otherwise let it write to a new dataset";
+                            + " again if it overwrites these rows,"
+                            + " and otherwise let it write to a new dataset";
             case EARLIER_VERSION -> "read the current version of the table";
         };
     }

@@ -7,7 +7,6 @@ import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
-import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetChange.Cause;
 import io.runink.dataset.DatasetId;
@@ -81,7 +80,8 @@ public final class ErasedDatasets {
             ends.stream()
                     .filter(it -> contains(it, place))
                     .forEach(it ->
-                            more.computeIfAbsent(it.dataset().periodsOf(place), _ -> new HashSet<>())
+                            more.computeIfAbsent(
+                                            it.dataset().periodsOf(place), _ -> new HashSet<>())
                                     .add(it.dataset()));
         }
         add(more);
@@ -189,6 +189,11 @@ public final class ErasedDatasets {
 
     private static void lifted(
             ServiceContext context, DatasetRecords records, String herd, String erasure) {
-new DatasetChangeLog(context).record(ErasureChanges.liftedIn(records, herd, erasure), Periods.ALL, Cause.LIFT, erasure);
-}
+        new DatasetChangeLog(context)
+                .record(
+                        ErasureChanges.liftedIn(records, herd, erasure),
+                        Periods.ALL,
+                        Cause.LIFT,
+                        erasure);
+    }
 }

@@ -1,6 +1,5 @@
 package io.runink.refresh.state;
 
-import io.runink.refresh.footprint.ErasureImport;
 import io.runink.api.access.Principal;
 import io.runink.api.barn.BarnImage;
 import io.runink.api.barn.BarnRecord;
@@ -11,6 +10,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.secret.SecretProvider;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.WriteEffect;
+import io.runink.refresh.footprint.ErasureImport;
 import io.runink.refresh.footprint.Footprint;
 import io.runink.refresh.footprint.Footprints;
 import io.runink.refresh.footprint.InputFiles;
@@ -99,7 +99,10 @@ public final class StateReader {
         BarnImage image = context.platformBarn().image();
         RunGroups runs = RunGroups.of(new StoredRuns(context).summarize(RunGroups.ALL));
         // While a cluster has older nodes, records would have to be derived for each evaluation.
-        DatasetRecords records = context.platformBarn().recordsDatasets() ? records(context, image) : DatasetRecords.of(image);
+        DatasetRecords records =
+                context.platformBarn().recordsDatasets()
+                        ? records(context, image)
+                        : DatasetRecords.of(image);
         List<QuarantineService.OpenRows> rejected =
                 runs.irregular().isEmpty() && runs.plain().isEmpty()
                         ? List.of()
@@ -196,7 +199,9 @@ public final class StateReader {
     public void importHistory() {
         ServiceContext context = platform();
         if (context.platformBarn().recordsDatasets()) {
-            DatasetRecords _ = records(context, context.platformBarn().image()); } }
+            DatasetRecords _ = records(context, context.platformBarn().image());
+        }
+    }
 
     private DatasetRecords records(ServiceContext context, BarnImage image) {
         DatasetRecords records = StoredDatasets.read(context, image);
@@ -204,7 +209,8 @@ public final class StateReader {
             return records;
         }
         context.files().require(FileKind.ERASURES);
-        new ErasureImport(records, context.plugins().schemes()).store(erasures.get().all(), context.platformBarn());
+        new ErasureImport(records, context.plugins().schemes())
+                .store(erasures.get().all(), context.platformBarn());
         return DatasetRecords.of(context.platformBarn().image());
     }
 

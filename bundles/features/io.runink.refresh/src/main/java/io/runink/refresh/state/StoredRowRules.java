@@ -16,7 +16,9 @@ import java.util.Optional;
 record StoredRowRules(Branch branch, JobGraph graph) {
     static final String LIFTED = "the suppression of an erased person was lifted";
 
-    private static final String DECLARES = " (delete or mask them first, because an acceptance declares to their readers that they are masked)";
+    private static final String DECLARES =
+            " (delete or mask them first, because an acceptance declares"
+                    + " to their readers that they are masked)";
 
     /** Returns the problems that its regular runs do not solve, including those solved since. */
     List<MissedRows> missed() {
@@ -159,7 +161,9 @@ record StoredRowRules(Branch branch, JobGraph graph) {
                 (reread
                                 ? "rows that its last complete run did not overwrite may "
                                 : "earlier rows ")
-                        + weak.problem() + advice(weak) + (reread && inPartition(branch, weak) ? DECLARES : ""),
+                        + weak.problem()
+                        + advice(weak)
+                        + (reread && inPartition(branch, weak) ? DECLARES : ""),
                 !reread
                         && inPartition(branch, weak)
                         && branch.footprint.hasBookmark()

@@ -296,7 +296,8 @@ public final class SourceReferences {
                 "no other scenario has a sink whose URI ends with '" + reference.text() + "'",
                 !near.isEmpty()
                         ? "did you mean " + suggested(near, others) + "?"
-                        : "write the end of a sink's URI, or read the dataset with its URI and a contract");
+                        : "write the end of a sink's URI,"
+                                + " or read the dataset with its URI and a contract");
     }
 
     private static Problem broken(String what, Problem cause, Location place) {

@@ -1,6 +1,5 @@
 package io.runink.operations.run;
 
-import io.runink.servicekit.history.StoredDatasets;
 import io.runink.api.access.Action;
 import io.runink.api.access.Policy;
 import io.runink.api.dag.Dag;
@@ -37,6 +36,7 @@ import io.runink.service.workflow.WorkflowDetail;
 import io.runink.servicekit.context.InternalRuns;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.WorkflowCatalog;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.run.RunAttributes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ public final class Launch {
     }
 
     private void admit() {
- StoredDatasets.beforeRun(context);
+        StoredDatasets.beforeRun(context);
         for (ExecutablePipeline pipeline : pipelines) {
             DagArchive archive = pipeline.archive();
             registry.admit(

@@ -1,10 +1,8 @@
 package io.runink.servicekit.history;
 
-import io.runink.api.error.RuninkException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.error.RuninkException;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
@@ -14,6 +12,8 @@ import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Provides the dataset records of all herds. They are not filtered by the user's permissions, so
@@ -77,7 +77,10 @@ public final class StoredDatasets {
         List<DatasetRecord> records = derived.in("").map(it -> it.before(since)).toList();
         List<Content> contents =
                 records.stream()
-                        .map(DatasetRecord::inAnyVersion).flatMap(it -> Stream.concat(it.layers().stream().map(Layer::content),
+                        .map(DatasetRecord::inAnyVersion)
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.layers().stream().map(Layer::content),
                                         it.readers().stream().map(DatasetRecord.Reader::content)))
                         .distinct()
                         .filter(derived::has)
