@@ -1,5 +1,7 @@
 package io.runink.api.error;
 
+import java.util.regex.Pattern;
+
 /**
  * Sanitizes untrusted text for terminals, logs and pages. Characters that control the cursor, the
  * terminal or the text direction are replaced with JSON escapes, so sanitized JSON keeps its
@@ -16,7 +18,14 @@ public final class PlainText {
     /** Line separators and invisible characters that Unicode does not classify as controls. */
     private static final String OTHERS = "\u2028\u2029\uFEFF";
 
+    private static final Pattern DIGITS = Pattern.compile("\\?{4}-\\?\\?(-\\?\\?(T\\?\\?)?)?");
+
     private PlainText() {}
+
+    /** Replaces the question marks that stand for the key of a partition with an asterisk. */
+    public static String withAsterisks(String text) {
+        return text.contains("????") ? DIGITS.matcher(text).replaceAll("*") : text;
+    }
 
     /** Sanitizes text as a single line. */
     public static String line(String text) {

@@ -249,6 +249,16 @@ final class ComplianceServiceTest {
     }
 
     @Test
+    void thePartitionsOfAnOutputAreShownAsOneDataset() throws IOException {
+        runTwoPartitions();
+
+        assertThat(service.personalData(owner, ALL).columns())
+                .filteredOn(it -> it.dataset().endsWith("out/2026-01-02.csv"))
+                .isNotEmpty()
+                .allMatch(it -> it.name().name().endsWith("out/*.csv"));
+    }
+
+    @Test
     void anEarlierPartitionExpires() throws IOException {
         runTwoPartitions();
         assertThat(service.retention(owner, ALL).passed()).isTrue();

@@ -8,6 +8,7 @@ import io.runink.api.scheme.Schemes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A file, a table, or the files of all partitions of one source or sink.
@@ -64,6 +65,28 @@ public record Dataset(DatasetId id, String uri, String part) {
             }
         }
         return Periods.ALL;
+    }
+
+    /**
+     * Returns whether it names some partitions or directories of another dataset, and nothing else.
+     */
+    public boolean selects(Dataset whole) {
+        String start = whole.id.name().replaceFirst("(?s)(\\?|/\\*\\*$).*", "");
+        if (!id.name().startsWith(start)) {
+            return false;
+        }
+        String rest = whole.id.name().substring(start.length());
+        String month = "\\E[?\\d]{4}-[?\\d]{2}";
+        String regex =
+                rest.isEmpty() || rest.equals("/**")
+                        ? "(/[^/=]+=[^/]+)*/\\*\\*"
+                        : Pattern.quote(rest)
+                                .replace(
+                                        "????-??-??T??",
+                                        month + "(-[?\\d]{2}(T[?\\d]{2}|T?\\*)|-?\\*)\\Q")
+                                .replace("????-??-??", month + "(-[?\\d]{2}|-?\\*)\\Q")
+                                .replace("????-??", month + "\\Q");
+        return id.name().substring(start.length()).matches(regex);
     }
 
     /** Returns its URI with placeholders such as <code>{day}</code>, for display. */

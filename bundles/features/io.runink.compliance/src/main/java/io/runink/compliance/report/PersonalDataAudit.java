@@ -83,7 +83,7 @@ public record PersonalDataAudit(
 
         List<PersonalDataColumn> columns =
                 Stream.concat(
-                                describe(declared).stream(),
+                                describe(declared, new ListedDatasets(context, all)).stream(),
                                 PartColumns.of(context, all.parts(), declared))
                         .toList();
 
@@ -104,13 +104,14 @@ public record PersonalDataAudit(
                                 columns, unmarked, possible(all), List.copyOf(missing), evidence));
     }
 
-    private static List<PersonalDataColumn> describe(List<PersonalColumn> columns) {
+    private static List<PersonalDataColumn> describe(
+            List<PersonalColumn> columns, ListedDatasets listed) {
         return columns.stream()
                 .map(it ->
                         new PersonalDataColumn(
                                 it.by().run().herd(),
                                 it.by().run().scenario(),
-                                it.dataset().uri(),
+                                listed.latest(it.dataset()).uri(),
                                 it.column(),
                                 it.source() ? ColumnRole.READ : ColumnRole.WRITTEN,
                                 it.contract(),
@@ -120,7 +121,7 @@ public record PersonalDataAudit(
                                 it.masked() ? MaskState.MASKED : MaskState.CLEAR,
                                 it.of(),
                                 it.claimed(),
-                                it.dataset()))
+                                listed.whole(it.dataset())))
                 .toList();
     }
 
@@ -164,7 +165,9 @@ public record PersonalDataAudit(
                 "masking",
                 evidence ->
                         new MaskingReport(
-                                describe(written.stream().map(stored::doubted).toList()),
+                                describe(
+                                        written.stream().map(stored::doubted).toList(),
+                                        new ListedDatasets(context, all)),
                                 keys,
                                 scanned,
                                 unsearched,

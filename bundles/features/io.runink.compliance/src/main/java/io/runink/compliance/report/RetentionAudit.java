@@ -51,6 +51,7 @@ public record RetentionAudit(
     public RetentionReport report(String herd) {
         VisiblePipelines all = VisiblePipelines.of(context, lineage, herd);
         Instant now = Instant.now();
+        ListedDatasets listed = new ListedDatasets(context, all);
         Map<DatasetName, DatasetRetention> kept = new LinkedHashMap<>();
         for (PipelineRun by : all.versions()) {
             by.ends()
@@ -59,9 +60,16 @@ public record RetentionAudit(
                                 by.governing(node, "retention").orElse(by.contract(node));
                         String retention = PipelineRun.label(contract, "retention");
                         if (!retention.isEmpty()) {
-                            DatasetName dataset = by.dataset(context, node);
+                            DatasetName own = by.dataset(context, node);
+                            DatasetName dataset = listed.latest(own);
                             kept.putIfAbsent(dataset, kept(dataset, contract, retention, now));
-                            EarlierRuns.otherPartitions(context, by, node).stream()
+                            Stream<Path> selected =
+                                    Stream.of(own)
+                                            .filter(it -> it.local() && !it.equals(dataset))
+                                            .map(it -> Path.of(it.name()));
+                            Stream.concat(
+                                            selected,
+                                            EarlierRuns.otherPartitions(context, by, node).stream())
                                     .flatMap(it -> DatasetFiles.of(it).stream())
                                     .map(it -> kept(DatasetName.of(it), contract, retention, now))
                                     .filter(it -> it.state() == RetentionState.EXPIRED)
@@ -73,7 +81,7 @@ public record RetentionAudit(
                 homeRetention.get().kept().stream()
                         .map(it -> new HomeRetention(it.name(), it.days(), !it.unbounded()))
                         .toList();
-        List<String> unlimited = unlimited(all, kept);
+        List<String> unlimited = unlimited(all, listed, kept);
         return signer.sign(
                 "retention",
                 evidence ->
@@ -110,13 +118,14 @@ public record RetentionAudit(
      * Returns the datasets that may have personal data and have no retention period. A dataset that
      * derives from personal data is omitted only if the labels of its columns show none.
      */
-    private List<String> unlimited(VisiblePipelines all, Map<DatasetName, DatasetRetention> kept) {
+    private List<String> unlimited(
+            VisiblePipelines all, ListedDatasets listed, Map<DatasetName, DatasetRetention> kept) {
         Coverage coverage = new PersonalOutputs(context, all).coverage();
         RunLabels labels = new RunLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
             for (Node end : by.ends().toList()) {
-                DatasetName dataset = by.dataset(context, end);
+                DatasetName dataset = listed.latest(by.dataset(context, end));
                 if (!PipelineRun.personal(by.contract(end)).isEmpty()
                         || !by.keyColumns(end).isEmpty()
                         || by.contract(end).fields().stream()

@@ -110,7 +110,7 @@ public final class DatasetCatalog {
                         entry,
                         it -> context.may(Action.RUN_READ, it) && readsContracts(it));
         return new DatasetDetail(
-                describe(entry),
+                describe(entry, covering(entry)),
                 readable ? columns.contents() : StoredColumns.HIDDEN,
                 readable ? columns.columns() : List.of(),
                 StateRanges.of(context.caller(), states, entry, readable),
@@ -122,6 +122,16 @@ public final class DatasetCatalog {
         CatalogEntry entry = new EntryLookup(context, entries, name).one();
         runs.load(List.of(entry));
         return entry;
+    }
+
+    /** Returns the other patterns and directories that include a written dataset. */
+    private List<CatalogEntry> covering(CatalogEntry entry) {
+        return entries.stream()
+                .filter(it -> it.herd().equals(entry.herd()) && !it.equals(entry))
+                .filter(it ->
+                        outputs.contains(entry.name())
+                                && Trace.consumes(it.name(), entry.name(), schemes))
+                .toList();
     }
 
     private List<String> derived(CatalogEntry input) {
@@ -141,6 +151,10 @@ public final class DatasetCatalog {
     }
 
     private Dataset describe(CatalogEntry entry) {
+        return describe(entry, List.of());
+    }
+
+    private Dataset describe(CatalogEntry entry, List<CatalogEntry> covering) {
         DatasetName name = entry.name();
         DatasetSchema schema =
                 readsContracts(entry.herd()) ? schema(entry) : DatasetSchema.merge(List.of());
@@ -151,7 +165,10 @@ public final class DatasetCatalog {
                 name.type(schemes),
                 schema.contract(),
                 uses(entry, true),
-                readers,
+                Stream.concat(
+                                readers.stream(),
+                                covering.stream().flatMap(it -> uses(it, false).stream()))
+                        .toList(),
                 schema.columns(),
                 readers.isEmpty() ? List.of() : included(name),
                 Stream.concat(name.aliases(schemes).stream(), entry.names())

@@ -76,9 +76,10 @@ public final class PipelineDatasets {
         Map<DatasetName, DatasetName> shorter = new HashMap<>();
         names.values().forEach(it -> shorter.merge(it.qualified(schemes), it, SHORTER));
         Map<String, CatalogEntry> entries = new TreeMap<>();
+        List<Use> writers = uses.stream().filter(Use::writes).toList();
         for (Use use : uses) {
             String herd = use.dataset().id().herd();
-            Optional.ofNullable(names.get(key(use)))
+            Optional.ofNullable(names.get(key(owner(use, writers))))
                     .map(it -> shorter.getOrDefault(it.qualified(schemes), it))
                     .map(name ->
                             entries.computeIfAbsent(
@@ -87,6 +88,17 @@ public final class PipelineDatasets {
                     .ifPresent(it -> it.uses().add(use));
         }
         return List.copyOf(entries.values());
+    }
+
+    /** A pattern for some partitions of a dataset, such as the hours of a day, is no dataset. */
+    private static Use owner(Use use, List<Use> writers) {
+        return use.writes() || !use.location().contains("*")
+                ? use
+                : writers.stream()
+                        .filter(it -> it.dataset().id().herd().equals(use.dataset().id().herd()))
+                        .filter(it -> use.dataset().selects(it.dataset()))
+                        .findFirst()
+                        .orElse(use);
     }
 
     /** Lineage has a name for each connector through which a table is reached. */
