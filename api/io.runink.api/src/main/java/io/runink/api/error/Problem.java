@@ -25,7 +25,7 @@ public record Problem(
         Objects.requireNonNull(code, "code is null");
         Objects.requireNonNull(type, "type is null");
         Objects.requireNonNull(exit, "exit is null");
-        Objects.requireNonNull(message, "message is null");
+        message = PlainText.withAsterisks(Objects.requireNonNull(message, "message is null"));
         Objects.requireNonNull(remedy, "remedy is null");
     }
 

@@ -40,4 +40,18 @@ final class PlainTextTest {
                                 + " name another");
         assertThat(problem.message()).contains("x\nRNK");
     }
+
+    @Test
+    void aMessageHasAnAsteriskForTheKeyOfAPartition() {
+        Problem problem =
+                new Problem(
+                        "RNK-TEST-001",
+                        ErrorType.USER,
+                        ExitStatus.BAD_INPUT,
+                        null,
+                        "????-??/????-??-??/????-??-??T??.csv, ????.csv",
+                        "");
+
+        assertThat(problem.message()).isEqualTo("*/*/*.csv, ????.csv");
+    }
 }

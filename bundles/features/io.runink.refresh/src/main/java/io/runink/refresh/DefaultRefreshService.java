@@ -10,6 +10,7 @@ import io.runink.api.run.RunStatus;
 import io.runink.api.secret.SecretProvider;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.Workflows;
+import io.runink.refresh.rerun.CatalogNames;
 import io.runink.refresh.rerun.Refresh;
 import io.runink.refresh.rerun.RefreshScope;
 import io.runink.refresh.rerun.Rerun;
@@ -23,6 +24,7 @@ import io.runink.service.CallListener;
 import io.runink.service.Caller;
 import io.runink.service.Page;
 import io.runink.service.ServiceError;
+import io.runink.service.catalog.PipelineCatalog;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.quarantine.QuarantineService;
 import io.runink.service.refresh.DatasetState;
@@ -93,6 +95,24 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
 
     @Override
     public DatasetStatusList states(Caller caller, StateQuery query) {
+        return names(caller, query.herd())
+                .resolve(
+                        query.dataset(),
+                        it ->
+                                list(
+                                        caller,
+                                        new StateQuery(
+                                                query.herd(), it, query.all(), query.page())));
+    }
+
+    private CatalogNames names(Caller caller, String herd) {
+        return new CatalogNames(name ->
+                services.need(PipelineCatalog.class)
+                        .dataset(caller, new PipelineCatalog.CatalogName(herd, name))
+                        .uri());
+    }
+
+    private DatasetStatusList list(Caller caller, StateQuery query) {
         ServiceContext context = new ServiceContext(services, caller);
         Predicate<String> whole =
                 query.dataset().isEmpty()
@@ -163,7 +183,20 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
 
     private Refresh newRefresh(ServiceContext context, RefreshRequest request) {
         RerunStarter starter = new RerunStarter(context, workflows, registry);
-        return new Refresh(context, starter, reader, request);
+        return names(context.caller(), request.herd())
+                .resolve(
+                        request.dataset(),
+                        it ->
+                                new Refresh(
+                                        context,
+                                        starter,
+                                        reader,
+                                        new RefreshRequest(
+                                                request.herd(),
+                                                it,
+                                                request.deployment(),
+                                                request.repeat(),
+                                                request.accept())));
     }
 
     private Refresh authorized(Caller caller, RefreshRequest request) {

@@ -261,6 +261,9 @@ final class DatasetDetailTest {
         "2026-03-01.csv, days/*.csv",
         "./a/all.csv, a/all.csv",
         "split/, lake/split",
+        "days, days/*.csv",
+        "csv://days/, days/*.csv",
+        "csv:///lake/days/????-??-??.csv, days/*.csv",
         "public.people, people",
         "dw/public.people, people",
         "postgres://db:5432/dw/people, people"
@@ -287,6 +290,22 @@ final class DatasetDetailTest {
         storeSeveral();
 
         assertThatThrownBy(() -> show(name)).hasMessageContaining(TraceError.UNKNOWN.code());
+    }
+
+    @Test
+    void aPatternThatCoversADatasetHasItsReaders() {
+        store(
+                "demo",
+                "csv:///lake/hits/????-??-??T??.csv",
+                List.of(layer(email(Form.CLEAR), "", 1, false)));
+        store("demo", "csv:///lake/hits/????-??-??T*.csv", List.of());
+
+        assertThat(show("hits/*T*.csv").dataset().uri()).endsWith("hits/*.csv");
+        assertThat(show("hits/*.csv").dataset().readers()).hasSize(1);
+
+        storeSeveral();
+        assertThat(show("a/all.csv").dataset().readers()).hasSize(1);
+        assertThat(show("people").dataset().readers()).isEmpty();
     }
 
     @Test

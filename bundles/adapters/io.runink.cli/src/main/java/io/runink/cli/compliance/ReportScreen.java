@@ -1,5 +1,6 @@
 package io.runink.cli.compliance;
 
+import io.runink.api.error.PlainText;
 import io.runink.api.lineage.DatasetName;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Table;
@@ -295,7 +296,7 @@ record ReportScreen(Session session) {
     }
 
     void line(String text) {
-        session.console().line(text);
+        session.console().line(PlainText.withAsterisks(text));
     }
 
     void print(Table table) {
@@ -304,7 +305,8 @@ record ReportScreen(Session session) {
 
     /** Formats a local dataset as a path, and any other as its URI. */
     String shown(DatasetName dataset) {
-        return dataset.local() ? session.folders().shown(Path.of(dataset.name())) : dataset.uri();
+        return PlainText.withAsterisks(
+                dataset.local() ? session.folders().shown(Path.of(dataset.name())) : dataset.uri());
     }
 
     static String joined(List<String> values) {

@@ -1,5 +1,6 @@
 package io.runink.cli.lineage;
 
+import io.runink.api.error.PlainText;
 import io.runink.api.lineage.DatasetName;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Console;
@@ -89,7 +90,10 @@ record TraceScreen(Session session, LineageQueries.LineageGraph graph) {
     private String shown(Place place) {
         DatasetName dataset = place.dataset();
         String name =
-                dataset.local() ? session.folders().shown(Path.of(dataset.name())) : dataset.uri();
+                PlainText.withAsterisks(
+                        dataset.local()
+                                ? session.folders().shown(Path.of(dataset.name()))
+                                : dataset.uri());
         return place.column() == null ? name : name + " " + place.column();
     }
 }

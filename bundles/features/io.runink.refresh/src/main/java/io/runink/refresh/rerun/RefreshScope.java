@@ -2,6 +2,7 @@ package io.runink.refresh.rerun;
 
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.error.PlainText;
 import io.runink.api.lineage.DatasetName;
 import io.runink.refresh.state.Branch;
 import io.runink.refresh.state.Job;
@@ -147,9 +148,11 @@ public record RefreshScope(ServiceContext context, StateSnapshot snapshot) {
     /** Returns a regular expression in which all characters of the name are quoted. */
     private static String suffix(String name) {
         String suffix =
-                PartitionKey.every(name)
+                PartitionKey.every(PlainText.withAsterisks(name.replace("%3F", "?")))
                         .replaceFirst("^\\w+://(\\{[^}]*})?", "")
                         .replaceAll("^\\.?/|/$", "");
-        return "[/.]" + Pattern.quote(suffix).replace("*", "\\E[^/]*\\Q") + "[/*]*$";
+        return "[/.]"
+                + Pattern.quote(suffix).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]*\\Q")
+                + "[/*]*$";
     }
 }

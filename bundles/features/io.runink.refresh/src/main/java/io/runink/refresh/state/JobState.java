@@ -1,5 +1,6 @@
 package io.runink.refresh.state;
 
+import io.runink.api.error.PlainText;
 import io.runink.service.refresh.DatasetState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +16,10 @@ import java.util.function.Predicate;
  */
 public record JobState(Cause cause, String reason, List<MissedRows> missed) {
     static final JobState CURRENT = new JobState(Cause.NONE, "");
+
+    public JobState {
+        reason = PlainText.withAsterisks(reason);
+    }
 
     JobState(Cause cause, String reason) {
         this(cause, reason, List.of());

@@ -3,6 +3,7 @@ package io.runink.lineage.catalog;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.error.PlainText;
 import io.runink.api.files.Glob;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.scheme.Schemes;
@@ -29,7 +30,7 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
         List<CatalogEntry> found =
                 DatasetUri.connection(name).isPresent()
                         ? throughConnection()
-                        : among(entries, name);
+                        : among(entries, PlainText.withAsterisks(name));
         if (found.isEmpty()) {
             throw TraceError.UNKNOWN.exception(
                     "dataset '" + name + "' was not found",
@@ -82,13 +83,14 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
         Stream<Predicate<CatalogEntry>> tests =
                 Stream.of(
                         it -> sought.filter(one -> names(it).anyMatch(one::equals)).isPresent(),
-                        endsWith(text),
+                        endsWith(text, ""),
                         it -> spellings(it).anyMatch(pattern -> new Glob(pattern).matches(text)),
                         it ->
                                 sought.filter(one ->
                                                 Trace.feeds(one, it.name(), schemes)
                                                         || Trace.feeds(it.name(), one, schemes))
-                                        .isPresent());
+                                        .isPresent(),
+                        endsWith(text, "[^/]*\\*[^/]*"));
         List<List<CatalogEntry>> found = tests.map(it -> where(all, it)).toList();
         return Stream.concat(
                         found.stream().limit(2),
@@ -107,8 +109,10 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
     /**
      * Tests for the end of a URI, in which a partition may stand for its placeholder. A relative
      * URI counts as such an end, because the caller may be in another directory than the pipeline.
+     *
+     * @param files an expression for what may follow it as a directory
      */
-    private Predicate<CatalogEntry> endsWith(String text) {
+    private Predicate<CatalogEntry> endsWith(String text, String files) {
         if (RemoteUri.parse(text).isPresent()
                 || RemoteUri.parse(new DatasetUris(context).absolute(text, Map.of())).isPresent()) {
             return _ -> false;
@@ -116,7 +120,8 @@ record EntryLookup(ServiceContext context, List<CatalogEntry> entries, String na
 
         String suffix = text.replaceFirst("^[\\w+.-]+://(?!/)", "").replaceAll("^\\./|/$", "");
         String literal = Pattern.quote(PartitionKey.every(suffix));
-        Predicate<String> ends = Pattern.compile("(^|[/.])" + literal + "/?$").asPredicate();
+        Predicate<String> ends =
+                Pattern.compile("(^|[/.])" + literal + "(/" + files + ")?$").asPredicate();
         String digits =
                 PARTITION.matcher(suffix).replaceAll(it -> it.group().replaceAll("\\d", "?"));
         Predicate<String> partition =
