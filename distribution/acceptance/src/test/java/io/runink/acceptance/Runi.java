@@ -130,7 +130,7 @@ final class Runi {
 
     /**
      * Makes {@link #run} ask the running server directly, for tests with thousands of commands. The
-     * commands and their results are logged beside the folder.
+     * commands and their results are logged next to the folder.
      */
     Runi overSocket() {
         overSocket = true;

@@ -178,7 +178,7 @@ public record Bindings(
         return new Bindings(part, connections, parameters, replaced, in.getId());
     }
 
-    /** Fills the placeholders of the partition in a text. */
+    /** Fills the placeholders of the partition in a string. */
     public String fill(String text) {
         return PartitionKey.parse(partition).map(it -> it.fill(text, zoneId())).orElse(text);
     }

@@ -181,7 +181,7 @@ public final class PipelineUse {
         return names;
     }
 
-    /** Each column needs the answer, and finding it searches the installed plugins. */
+    /** Each column needs the result, and finding it searches the installed plugins. */
     private boolean isTable(Node.Sink sink) {
         return tables.computeIfAbsent(
                 sink.name(),

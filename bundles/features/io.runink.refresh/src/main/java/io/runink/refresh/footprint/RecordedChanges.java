@@ -32,7 +32,7 @@ public final class RecordedChanges {
     /** The sinks of a pipeline share the search for the records of its inputs. */
     private final Map<List<Object>, RunUse> runs = new HashMap<>();
 
-    /** What a job writes to a dataset, and the stored layers that are less protected. */
+    /** The content that a job writes, and the stored layers that are less protected. */
     public record Expected(Content content, List<WeakLayer> weak) {}
 
     /**

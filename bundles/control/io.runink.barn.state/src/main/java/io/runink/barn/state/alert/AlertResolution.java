@@ -174,7 +174,7 @@ public record AlertResolution(List<BarnRecord> records, List<Workflow> workflows
                                         < 0);
     }
 
-    /** Returns the partition of an outcome's event or last time; empty if there is none. */
+    /** Returns the partition of an outcome's event or last time; empty if it has no partition. */
     public static String partition(Deployment deployment, Moments.Decided decided) {
         if (!decided.partition().isEmpty()) {
             return decided.partition();
