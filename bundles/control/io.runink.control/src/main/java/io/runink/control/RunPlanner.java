@@ -28,6 +28,7 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.plan.Usage;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
+import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.ExpectedInput;
 import io.runink.api.run.Reach;
 import io.runink.api.run.RunRequest;
@@ -128,7 +129,8 @@ final class RunPlanner {
         DatasetRecords records = DatasetRecords.of(image);
         boolean complete = records.imported() || image.runs().isEmpty();
         Schemes schemes = plugins().schemes().or(dag.schemes());
-        new StoredMaskCheck(herd.name(), dag, read, records, complete, schemes).require();
+        boolean again = BookmarkMode.of(request.again()).equals(BookmarkMode.RESTART);
+        new StoredMaskCheck(herd.name(), dag, read, records, complete, again, schemes).require();
     }
 
     /** Like {@link #plan}, but starts no slice, stores no DAG, and tolerates missing inputs. */

@@ -146,6 +146,7 @@ final class StoredMaskCheckTest {
                             Map.of("in", TABLE),
                             editor.records(),
                             true,
+                            false,
                             Schemes.RELEASED)
                     .require();
             return "";
@@ -173,12 +174,12 @@ final class StoredMaskCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    NONE | 0 | if it appends
-                    KEYS | 0 | --accept 'load'
-                    KEYS | 9 | again if it overwrites
+                    NONE | false | if it appends
+                    KEYS | false | --accept 'load'
+                    KEYS | true | again if it overwrites
                     """)
-    void theRemedyDependsOnWhatARefreshCanDo(Rewrite rewrite, int upgraded, String remedy) {
-        editor = started(Instant.ofEpochSecond(upgraded));
+    void theRemedyDependsOnWhatARefreshCanDo(Rewrite rewrite, boolean imported, String remedy) {
+        editor = imported ? new RecordEditor(BarnImage.EMPTY) : editor;
         write(Rewrite.NONE);
         write(rewrite, redacted(false));
 

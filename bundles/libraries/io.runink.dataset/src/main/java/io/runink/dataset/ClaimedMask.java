@@ -9,6 +9,7 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
+import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.scheme.Schemes;
 import io.runink.spi.connector.ColumnNames;
 import java.time.Instant;
@@ -49,6 +50,8 @@ public record ClaimedMask(
 
     /** How the rows of a contradiction can be removed. A later kind must be resolved first. */
     public enum Rows {
+        /** They are in the changes that the source has yet to read. A new snapshot skips them. */
+        UNREAD_CHANGES,
         /** A refresh has left them. A user can remove them, and confirm that. */
         LEFT_OVER,
         /** A refresh writes them again, or says why it cannot. */
@@ -77,6 +80,11 @@ public record ClaimedMask(
             boolean written = false;
             boolean proven = true;
             for (DatasetRecord record : found) {
+                weaker(columns(lastRead(dag, source, records, record), field), mask, it -> it)
+                        .map(it ->
+                                new Contradiction(
+                                        record.dataset(), "", Optional.of(it), Rows.UNREAD_CHANGES))
+                        .ifPresent(weaker::add);
                 for (Layer layer : record.layers(periods(record.uri(), uri))) {
                     Content content = content(records, record, layer);
                     List<Content.Column> stored = columns(content, field);
@@ -95,6 +103,22 @@ public record ClaimedMask(
             all.add(new ClaimedMask(source, column, mask, List.copyOf(weaker), written, confirmed));
         });
         return all;
+    }
+
+    /**
+     * Returns the content that a source of all changes assumed in its last run. Its next changes
+     * begin with such rows, even if all of them have been overwritten since.
+     */
+    private static Content lastRead(
+            Dag dag, Node.Source source, DatasetRecords records, DatasetRecord record) {
+        return record.readers().reversed().stream()
+                .filter(_ ->
+                        List.of("all").equals(source.options().get(ConnectorDescriptor.CHANGES)))
+                .filter(it ->
+                        it.pipeline().equals(dag.scenario()) && it.node().equals(source.name()))
+                .findFirst()
+                .map(it -> records.content(it.content()))
+                .orElse(Content.UNKNOWN);
     }
 
     /** A write that has not completed may have renamed columns already. */

@@ -244,6 +244,20 @@ final class ClaimedMaskTest {
         assertThat(verdict(TABLE)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"all, clear, weaker", "all, pseudonym, confirmed", "latest, clear, confirmed"})
+    void unreadChangesBeginWithTheRowsOfTheLastRun(String changes, String read, String expected) {
+        options = Map.of("changes", List.of(changes));
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
+        Dataset dataset = Dataset.of("other", TABLE, Schemes.RELEASED).orElseThrow();
+        String declared = editor.add(content("email", read));
+        editor.read(
+                new DatasetUpdate.Read(
+                        dataset, new DatasetRecord.Reader("S", "in", "c", declared)));
+
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+    }
+
     @Test
     void aColumnThatNoRunHasWrittenIsNotConfirmed() {
         write(TABLE, content("phone", "pseudonym"), Periods.ALL, Rewrite.ALL);

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *
  * @param uris the absolute URIs that the rows of the sources come from
  * @param complete whether the records cover all earlier runs
+ * @param again whether the run ignores its bookmarks
  */
 public record StoredMaskCheck(
         String herd,
@@ -36,6 +37,7 @@ public record StoredMaskCheck(
         Map<String, String> uris,
         DatasetRecords records,
         boolean complete,
+        boolean again,
         Schemes schemes) {
 
     /** The remedy that needs no change of the stored rows. */
@@ -58,7 +60,8 @@ public record StoredMaskCheck(
         boolean referenced = dag.contract(source.contract()).referenced();
         ColumnLabels labels = ColumnLabels.of(dag);
         return claims.stream()
-                .filter(it -> !it.contradictions().isEmpty() && reliedOn(labels, it))
+                .filter(it ->
+                        it.contradictions().stream().anyMatch(this::read) && reliedOn(labels, it))
                 .findFirst()
                 .map(this::weaker)
                 .or(() ->
@@ -67,6 +70,10 @@ public record StoredMaskCheck(
                                 .filter(it -> reachesSink(labels, it))
                                 .findFirst()
                                 .map(it -> unconfirmed(it, uri)));
+    }
+
+    private boolean read(Contradiction it) {
+        return !again || it.rows() != ClaimedMask.Rows.UNREAD_CHANGES;
     }
 
     /**
@@ -124,6 +131,7 @@ public record StoredMaskCheck(
         String writer = own ? "scenario '" + pipeline + "'" : "the writer in another herd";
         String refresh = "runi refresh '" + found.dataset().template() + "'";
         return switch (found.rows()) {
+            case UNREAD_CHANGES -> "skip its unread changes with 'runi run --again'";
             case CURRENT ->
                     "deploy or run %s with this mask, and run \"%s\";".formatted(writer, refresh)
                             + " if it appends, let it write to a new dataset";
