@@ -191,6 +191,21 @@ final class DatasetDetailTest {
     }
 
     @Test
+    void rowsBetweenTwoReplacementsHaveAReplacedSecret() {
+        for (int written : List.of(0, 2, 4)) {
+            store(
+                    "demo",
+                    PEOPLE,
+                    List.of(layer(email(pseudonym("f00d1")), "", written, false)),
+                    change(Cause.REPLACED_SECRET, Periods.ALL, 1, "pepper"),
+                    change(Cause.REPLACED_SECRET, Periods.ALL, 3, "pepper"));
+
+            assertThat(show("people").protection().getFirst().forms().getFirst().masks())
+                    .containsExactly(new FormMask("pseudonym", "", "pepper", written < 3, false));
+        }
+    }
+
+    @Test
     void aReplacedSecretAndLeftoversAreShownWithTheOtherChanges() {
         store(
                 "demo",

@@ -294,13 +294,14 @@ final class StoredColumns {
                 mask.claimed());
     }
 
+    /** One change spans all replacements of a secret, so its end is the latest. */
     private boolean replacedSince(String secret, @Nullable Instant written) {
         return written != null
                 && own.stream()
                         .flatMap(it -> it.changes().stream())
                         .filter(it -> it.cause() == DatasetChange.Cause.REPLACED_SECRET)
                         .anyMatch(
-                                it -> it.reference().equals(secret) && it.from().isAfter(written));
+                                it -> it.reference().equals(secret) && it.until().isAfter(written));
     }
 
     private static StoredForm form(List<FormMask> masks, List<Rows> same) {
