@@ -10,6 +10,7 @@ import io.runink.agent.commit.RetryingBarn;
 import io.runink.agent.commit.RunEnd;
 import io.runink.agent.commit.SinkFinisher;
 import io.runink.agent.egress.EgressProxy;
+import io.runink.agent.error.AgentError;
 import io.runink.agent.grant.Grants;
 import io.runink.agent.output.StagedFiles;
 import io.runink.agent.report.CommittedChanges;
@@ -286,6 +287,13 @@ public final class RunSupervisor implements Runnable {
         } catch (RuninkException e) {
             // A process that died during its claim explains the broken channel.
             return processes.failed() ? processes.diagnosis() : e.problems();
+        } catch (RuntimeException e) {
+            // The thread would otherwise end, and leave the run open.
+            LOG.error("the supervision of the run failed", e);
+            return List.of(
+                    AgentError.DEFECT.problem(
+                            "the agent failed with " + e.getClass().getSimpleName(),
+                            "report this error, and attach the logs from the home"));
         }
     }
 
