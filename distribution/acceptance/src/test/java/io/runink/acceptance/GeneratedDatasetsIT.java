@@ -29,8 +29,8 @@ final class GeneratedDatasetsIT {
     /** CI cannot start these servers. Their sinks share the connector of MariaDB and MySQL. */
     private static final Set<String> WITHOUT_SERVER = Set.of("oracle", "sqlserver");
 
-    /** Each history searches the whole home, so a long search starts a new one regularly. */
-    private static final int HISTORIES_PER_HOME = 25;
+    /** States and erasures cover all herds, so a long search starts a new home regularly. */
+    private static final int HISTORIES_PER_HOME = 14;
 
     /** The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. */
     private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,27";
