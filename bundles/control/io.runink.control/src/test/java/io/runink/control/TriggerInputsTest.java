@@ -454,6 +454,28 @@ final class TriggerInputsTest {
         assertThat(due.moments().news().backlog()).isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "csv://in/{day}/, modified, false",
+        "csv://in/, modified, true",
+        "csv://in/{day}/, '', true"
+    })
+    void aBookmarkOfItsOwnFilesMakesAPartitionSafeToRepeat(
+            String source, String since, boolean duplicates) {
+        Deployment mart =
+                deployment(
+                        "mart",
+                        on(TABLE, "UTC"),
+                        Partition.DAY,
+                        source,
+                        since,
+                        "store://db:5000/mart",
+                        false);
+        deploy(mart);
+
+        assertThat(inputs.of(mart, barn.image()).appends()).isEqualTo(duplicates);
+    }
+
     private Set<PartitionKey> available(Deployment reader) {
         Herd herd = Objects.requireNonNull(barn.image().herds().get("farm"));
         Function<Deployment, DeploymentDatasets> datasets =
@@ -561,7 +583,12 @@ final class TriggerInputsTest {
                                         source,
                                         "C",
                                         true,
-                                        new TreeMap<>(Map.of("where", List.of(where)))),
+                                        new TreeMap<>(
+                                                Map.of(
+                                                        where.equals("modified")
+                                                                ? "since"
+                                                                : "where",
+                                                        List.of(where)))),
                                 new Node.Sink("sink", sink, "C")),
                         List.of(),
                         List.of(),

@@ -9,7 +9,6 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.flow.AppliedMask;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
-import io.runink.api.plugin.ConnectorDescriptor;
 import io.runink.api.scheme.Schemes;
 import io.runink.spi.connector.ColumnNames;
 import java.time.Instant;
@@ -106,14 +105,13 @@ public record ClaimedMask(
     }
 
     /**
-     * Returns the content that a source of all changes assumed in its last run. Its next changes
-     * begin with such rows, even if all of them have been overwritten since.
+     * Returns the content that a source of changes assumed in its last run. Its next changes begin
+     * with such rows, even if all of them have been overwritten since.
      */
     private static Content lastRead(
             Dag dag, Node.Source source, DatasetRecords records, DatasetRecord record) {
         return record.readers().reversed().stream()
-                .filter(_ ->
-                        List.of("all").equals(source.options().get(ConnectorDescriptor.CHANGES)))
+                .filter(_ -> !source.changes().isEmpty())
                 .filter(it ->
                         it.pipeline().equals(dag.scenario()) && it.node().equals(source.name()))
                 .findFirst()
@@ -180,6 +178,7 @@ public record ClaimedMask(
         boolean shared = record.id().name().startsWith(DatasetRecords.SHARED);
         if (form.isEmpty()
                 || shared
+                || records.duringImport(layer)
                 || (layer.residual() && imported)
                 || kept(records, record, layer)) {
             return Rows.UNTRACKED;

@@ -86,7 +86,7 @@ public record WeakLayer(
                         .map(it -> records.content(it.content()))
                         .reduce(Content::plus)
                         .stream()
-                        .flatMap(it -> it.asRead().columns().stream())
+                        .flatMap(it -> it.asRead().column(column.name()).stream())
                         .anyMatch(it -> !it.weakerThan(wanted.column(column.name()).orElseThrow()));
     }
 

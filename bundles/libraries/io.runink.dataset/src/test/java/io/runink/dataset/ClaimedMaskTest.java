@@ -245,7 +245,7 @@ final class ClaimedMaskTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"all, clear, weaker", "all, pseudonym, confirmed", "latest, clear, confirmed"})
+    @CsvSource({"all, clear, weaker", "all, pseudonym, confirmed", "latest, clear, weaker"})
     void unreadChangesBeginWithTheRowsOfTheLastRun(String changes, String read, String expected) {
         options = Map.of("changes", List.of(changes));
         write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);

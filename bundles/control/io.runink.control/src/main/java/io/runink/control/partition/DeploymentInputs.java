@@ -177,12 +177,19 @@ public final class DeploymentInputs {
 
         @Override
         public boolean appends() {
+            // A bookmark of the partition's own files keeps a second run from reading them again.
+            return hasAppendingOutput()
+                    && !datasets.inputs().stream()
+                            .allMatch(it -> it.window().named() && it.source().readsNewFiles());
+        }
+
+        private boolean hasAppendingOutput() {
             return datasets.outputs().stream().anyMatch(DeploymentDatasets.Output::appends);
         }
 
         @Override
         public Predicate<PartitionKey> appended() {
-            return appends()
+            return hasAppendingOutput()
                     ? DeploymentInputs.appended(
                             datasets,
                             DatasetRecords.of(image).in(datasets.deployment().herd()).toList())

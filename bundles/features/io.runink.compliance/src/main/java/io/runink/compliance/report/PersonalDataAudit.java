@@ -111,7 +111,7 @@ public record PersonalDataAudit(
                         new PersonalDataColumn(
                                 it.by().run().herd(),
                                 it.by().run().scenario(),
-                                listed.latest(it.dataset()).uri(),
+                                it.dataset().uri(),
                                 it.column(),
                                 it.source() ? ColumnRole.READ : ColumnRole.WRITTEN,
                                 it.contract(),

@@ -18,6 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Finds out whether the local files of an input have changed, without reading them. */
 public final class InputFiles {
@@ -61,19 +63,21 @@ public final class InputFiles {
         }
         int wildcard = Glob.firstWildcard(root.toString());
         int fixed = wildcard < 0 ? root.toString().length() : wildcard;
-        return files.stream()
-                .filter(file -> {
-                    List<PartitionKey> keys =
-                            Window.keysIn(
-                                    file.toString()
-                                            .substring(Math.min(fixed, file.toString().length())));
-                    return keys.isEmpty()
-                            || keys.stream()
-                                    .anyMatch(it ->
-                                            TimeWindow.of(it, ZoneOffset.UTC)
-                                                    .sharesKeys(selection.hours()));
-                })
-                .toList();
+        Function<Path, List<PartitionKey>> keys =
+                file ->
+                        Window.keysIn(
+                                file.toString()
+                                        .substring(Math.min(fixed, file.toString().length())));
+        Predicate<Path> inside =
+                file ->
+                        keys.apply(file).stream()
+                                .anyMatch(it ->
+                                        TimeWindow.of(it, ZoneOffset.UTC)
+                                                .sharesKeys(selection.hours()));
+        // Without a file of that period, the dates are probably those of reference data.
+        return files.stream().anyMatch(inside)
+                ? files.stream().filter(inside.or(it -> keys.apply(it).isEmpty())).toList()
+                : files;
     }
 
     /**

@@ -26,13 +26,24 @@ final class InputFilesTest {
         "2026-12-31.csv, true, true",
         "2027-01-02.csv, false, true",
         "2027-01.csv, false, true",
-        "extra.csv, false, true"
+        "extra.csv, false, true",
+        "prices-2026-11-01.csv, false, true"
     })
     void onlyAFileOfTheSelectedPeriodIsAChange(
             String name, boolean cumulative, boolean differs, @TempDir Path root)
             throws IOException {
         Path directory = Files.createDirectory(root.resolve("2020-01-01"));
-        Files.writeString(directory.resolve(name), "a\n");
+        if (!name.startsWith("prices")) {
+            Files.writeString(directory.resolve("2027-01-01.csv"), "a\n");
+        }
+        Instant read = InputFiles.changed(Files.createFile(root.resolve("clock")));
+        Path file = directory.resolve(name);
+        // The clock of the file system advances in steps.
+        for (int i = 0;
+                i < 1_000_000 && !InputFiles.changed(Files.writeString(file, "a\n")).isAfter(read);
+                i++) {
+            Thread.onSpinWait();
+        }
         String uri = "csv://" + directory + "/*.csv";
         TimeWindow january = TimeWindow.of(new PartitionKey("2027-01"), ZoneOffset.UTC);
         Footprint.Input input =
@@ -45,7 +56,7 @@ final class InputFilesTest {
                         false,
                         Footprint.Reference.NONE,
                         new Footprint.Selection(january, false, cumulative));
-        EndedRun run = new EndedRun("r", Instant.EPOCH, Instant.EPOCH, "", Map.of(), Map.of(), 0);
+        EndedRun run = new EndedRun("r", read, read, "", Map.of(), Map.of(), 0);
 
         assertThat(InputFiles.differ(input, run)).isEqualTo(differs);
     }

@@ -22,7 +22,8 @@ final class DateArithmetic {
                     "(?i)"
                             + LITERAL
                             + "\\s*([+-])\\s*(?:interval\\s*'?(\\d{1,3})'?"
-                            + "\\s*(hour|day|week|month)s?\\b'?|(\\d{1,3})\\b)(?!\\s*[*/+.-])");
+                            + "\\s*(hour|day|week|month)s?\\b'?+|(\\d{1,3})\\b)"
+                            + "(?!\\s*[*/+.\\d-]|\\s+as\\b)");
 
     private static final Pattern OTHER =
             Pattern.compile(

@@ -75,7 +75,7 @@ public record DeploymentDatasets(
      */
     public record Output(String uri, Window window, boolean keyed, boolean appends) {
 
-        /** Creates an output that is not known to append, such as that of a task. */
+        /** Creates an output that does not append. */
         public Output(String uri, Window window, boolean keyed) {
             this(uri, window, keyed, false);
         }
@@ -119,7 +119,8 @@ public record DeploymentDatasets(
                         new Output(
                                 absolute(uri, Map.of(), workspace, plugins),
                                 Window.written(dag, Objects.requireNonNull(task).source(), uri),
-                                keyed(uri)));
+                                keyed(uri),
+                                !task.builtIn() && !task.idempotent()));
             }
             for (Node.Sink sink : dag.nodes(Node.Sink.class).toList()) {
                 if (DatasetUri.parse(sink.uri()).filter(DatasetUri::discards).isEmpty()) {

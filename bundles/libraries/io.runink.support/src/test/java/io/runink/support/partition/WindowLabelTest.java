@@ -68,6 +68,8 @@ final class WindowLabelTest {
                     """
                     d > date '{day}' - interval 1 month | true
                     d > date '{day}' - 7 * 4 | true
+                    d <= '{month}-01'::date + interval '1 month' - interval '1 day' | true
+                    select date '{day}' + 30 as due | true
                     date '{day}' - d < 3 | true
                     d >= date_trunc('month', date '{day}') | true
                     d > dateadd(day, -3, '{day}') | true

@@ -124,7 +124,17 @@ final class HistoryImport {
         if (dags.values().stream()
                 .flatMap(Optional::stream)
                 .anyMatch(it -> !losing(it, _ -> true).isEmpty())) {
-            runs.summarize(LastRejections.ALL).forEach(this::addLoss);
+            runs.summarize(LastRejections.ALL)
+                    .forEach((run, last) -> {
+                        try {
+                            addLoss(run, last);
+                        } catch (RuntimeException e) {
+                            LOG.warn(
+                                    "the rejected rows of run '{}' are not imported: {}",
+                                    last.run().run(),
+                                    e.toString());
+                        }
+                    });
         }
         return editor.records();
     }

@@ -2,7 +2,6 @@ package io.runink.servicekit.history;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
-import io.runink.api.error.RuninkException;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
@@ -63,7 +62,7 @@ public final class StoredDatasets {
             if (!context.kernel().server() && context.platformBarn().recordsDatasets()) {
                 DatasetRecords _ = read(context);
             }
-        } catch (RuninkException e) {
+        } catch (RuntimeException e) {
             LOG.warn("the earlier runs were not imported: {}", e.getMessage());
         }
     }
