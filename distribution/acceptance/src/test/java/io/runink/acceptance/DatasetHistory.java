@@ -256,33 +256,42 @@ final class DatasetHistory implements GeneratedHistory {
                 oracle.hasRejected() && store.broken == null
                         ? herd.rejecting()
                         : List.<String>of()) {
-            JsonNode queue = herd.json("quarantine", "show", run, "--open");
-            List<Long> ids =
-                    items(queue.path("rows")).map(it -> it.at("/record/id").asLong()).toList();
-            if (discarding && neverStored.containsAll(ids)) {
-                herd.run("quarantine", "discard", run, "--reason", "a test").exits(0);
-                model.discarded.addAll(ids);
-                done.add("discard " + ids);
-                continue;
-            }
-            Runi.Result replay =
-                    herd.run(
-                            "quarantine",
-                            "replay",
-                            run,
-                            "--set",
-                            "amount = -amount",
-                            "--overwrite-newer");
-            if (replay.exit() == 0) {
-                ids.forEach(neverStored::remove);
-                ids.forEach(model.discarded::remove);
-            } else if (loaded && replay.err().contains(SOURCE_CHANGED)) {
-                // A later run has read these rows again, but a history does not supersede them.
-                herd.run("quarantine", "discard", run, "--reason", "read again").exits(0);
-            }
-            done.add("replay %s %s".formatted(ids, replay.exit() == 0 ? "" : replay.err().strip()));
+            // One replay takes only the rows of one step.
+            items(herd.json("quarantine", "show", run, "--open").path("rows"))
+                    .collect(Collectors.groupingBy(it -> it.path("step").asText()))
+                    .forEach((_, rows) -> done.add(resolve(run, rows, discarding, loaded)));
         }
         return String.join(", ", done);
+    }
+
+    private String resolve(String run, List<JsonNode> rows, boolean discarding, boolean loaded) {
+        List<Long> ids = rows.stream().map(it -> it.at("/record/id").asLong()).toList();
+        String selection =
+                rows.stream()
+                        .map(it -> it.path("row").asText())
+                        .collect(Collectors.joining(",", "--rows=", ""));
+        if (discarding && neverStored.containsAll(ids)) {
+            herd.run("quarantine", "discard", run, selection, "--reason", "a test").exits(0);
+            model.discarded.addAll(ids);
+            return "discard " + ids;
+        }
+        Runi.Result replay =
+                herd.run(
+                        "quarantine",
+                        "replay",
+                        run,
+                        selection,
+                        "--set",
+                        "amount = -amount",
+                        "--overwrite-newer");
+        if (replay.exit() == 0) {
+            ids.forEach(neverStored::remove);
+            ids.forEach(model.discarded::remove);
+        } else if (loaded && replay.err().contains(SOURCE_CHANGED)) {
+            // A later run has read these rows again, but a history does not supersede them.
+            herd.run("quarantine", "discard", run, selection, "--reason", "read again").exits(0);
+        }
+        return "replay %s %s".formatted(ids, replay.exit() == 0 ? "" : replay.err().strip());
     }
 
     private String refresh() {

@@ -130,29 +130,34 @@ final class ProjectStore implements AutoCloseable {
         broken = table;
     }
 
-    /** Deletes what a refresh cannot correct: earlier versions, and keys that no longer exist. */
+    /**
+     * Deletes what a refresh cannot correct: earlier versions, keys that no longer exist, and the
+     * rows that rejected keys have left with a weaker mask.
+     */
     void deleteObsoleteRows(ModelDataset table) throws SQLException {
-        if (table.storage == Storage.APPEND) {
-            String rows = String.join("', '", model.rebuild(new Part(table, "")));
-            execute(
-                    warehouse,
-                    "DELETE FROM %s WHERE concat_ws(',', %s) NOT IN ('%s')"
-                            .formatted(table, columns(table), rows));
-            return;
-        }
-        String ids =
-                model.rebuild(new Part(table, "")).stream()
-                        .map(it -> ", " + it.substring(0, it.indexOf(',')))
-                        .collect(joining());
+        List<String> rebuilt = model.rebuild(new Part(table, ""));
+        List<String> ids = rebuilt.stream().map(ProjectStore::id).toList();
+        String obsolete =
+                readTable(table).getOrDefault("", List.of()).stream()
+                        .filter(it ->
+                                table.storage == Storage.APPEND
+                                        ? !rebuilt.contains(it)
+                                        : !ids.contains(id(it)) || !model.mayRetain(table, it))
+                        .collect(joining("', '"));
         execute(
                 warehouse,
-                "DELETE FROM %s WHERE id NOT IN (0%s)%s"
+                "DELETE FROM %s WHERE concat_ws(',', %s) IN ('%s')%s"
                         .formatted(
                                 table,
-                                ids,
+                                columns(table),
+                                obsolete,
                                 table.storage == Storage.HISTORY
                                         ? " OR valid_to IS NOT NULL"
                                         : ""));
+    }
+
+    private static String id(String row) {
+        return row.substring(0, row.indexOf(','));
     }
 
     void empty(ModelDataset table) throws SQLException {
