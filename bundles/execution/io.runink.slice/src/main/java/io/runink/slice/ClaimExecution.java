@@ -52,6 +52,11 @@ final class ClaimExecution {
     private final Exchange exchange;
     private final TaskChannel task;
 
+    /** Whether the JVM outlives the slice, so that no exit closes its connections. */
+    private final boolean inThread;
+
+    private @Nullable SliceWork begun;
+
     /** The agent's final message (commit, leave or abort), or empty if the agent is gone. */
     private final CompletableFuture<Optional<SliceMessage>> lastWord = new CompletableFuture<>();
 
@@ -66,7 +71,8 @@ final class ClaimExecution {
         }
     }
 
-    ClaimExecution(ControlLink link, SlicePlugins plugins, Exchange exchange) {
+    ClaimExecution(ControlLink link, SlicePlugins plugins, Exchange exchange, boolean inThread) {
+        this.inThread = inThread;
         this.link = link;
         this.plugins = plugins;
         this.exchange = exchange;
@@ -96,6 +102,9 @@ final class ClaimExecution {
         End end = work(claim, grants);
         if (end == End.FAILED) {
             grants.cancel();
+            if (inThread && begun instanceof SliceRun run) {
+                run.closeWriters();
+            }
         }
         grants.close();
         return end;
@@ -103,7 +112,6 @@ final class ClaimExecution {
 
     private End work(Claim claim, Grants grants) {
         Thread reporter = null;
-        SliceWork begun = null;
         // Not closed after a failure: threads that are still reading may hold its buffers.
         BufferAllocator allocator = new RootAllocator(MemoryBudget.allocatorBytes(claim));
         try (GrantedSecrets secrets = new GrantedSecrets(grants)) {

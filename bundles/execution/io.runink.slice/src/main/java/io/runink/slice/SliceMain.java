@@ -26,7 +26,7 @@ public final class SliceMain {
     public static void main(String[] arguments) {
         Path plugins = Path.of(System.getProperty("runink.plugins", "/runink/plugins"));
         StepOutput.capture(SelfTime::running);
-        int exit = run(CONTROL, () -> SlicePlugins.load(plugins));
+        int exit = run(CONTROL, () -> SlicePlugins.load(plugins), false);
         // Halt: threads may still be blocked on streams whose other ends remain open.
         Runtime.getRuntime().halt(exit);
     }
@@ -40,17 +40,17 @@ public final class SliceMain {
      * @return the exit status
      */
     public static int run(int control, Path folder, List<ClassLoader> plugins) {
-        return run(control, () -> SlicePlugins.load(folder, plugins));
+        return run(control, () -> SlicePlugins.load(folder, plugins), true);
     }
 
-    static int run(int control, Supplier<SlicePlugins> plugins) {
+    static int run(int control, Supplier<SlicePlugins> plugins, boolean inThread) {
         try (PosixLink link = new PosixLink(control)) {
             Exchange exchange =
                     ServiceLoader.load(Exchange.class, SliceMain.class.getClassLoader())
                             .findFirst()
                             .orElseThrow(() ->
                                     Failures.claim("no exchange implementation is available"));
-            return new SliceRuntime(link, plugins, exchange).run();
+            return new SliceRuntime(link, plugins, exchange, inThread).run();
         } catch (IOException | RuntimeException | Error e) {
             Failures.log("the slice cannot communicate with its agent", e);
             return 1;

@@ -14,8 +14,10 @@ import io.runink.slice.pipeline.Counters;
 import io.runink.slice.pipeline.Inlet;
 import io.runink.slice.pipeline.QualityReport;
 import io.runink.slice.pipeline.SliceWork;
+import io.runink.slice.sink.RemoteSink;
 import io.runink.slice.sink.Sink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +44,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SliceRun implements SliceWork {
 
+    /** An inlet whose descriptors are shut down ends at once, unless it waits for a server. */
+    private static final Duration INLETS_END_MAX = Duration.ofSeconds(10);
+
     private final Pipeline pipeline;
+    private final List<Thread> threads = new ArrayList<>();
     private final BlockingQueue<End> ends = new LinkedBlockingQueue<>();
 
     SliceRun(Pipeline pipeline) {
@@ -99,18 +105,41 @@ final class SliceRun implements SliceWork {
 
     private void start(Inlet inlet) {
         boolean rows = !inlet.sources().isEmpty();
-        Thread.ofPlatform()
-                .name("runink-inlet")
-                .daemon()
-                .start(() -> {
-                    try {
-                        inlet.run();
-                        ends.add(new End(rows, null));
-                    } catch (Throwable thrown) {
-                        // Pass any failure to the waiting thread.
-                        ends.add(new End(rows, thrown));
-                    }
-                });
+        threads.add(
+                Thread.ofPlatform()
+                        .name("runink-inlet")
+                        .daemon()
+                        .start(() -> {
+                            try {
+                                inlet.run();
+                                ends.add(new End(rows, null));
+                            } catch (Throwable thrown) {
+                                // Pass any failure to the waiting thread.
+                                ends.add(new End(rows, thrown));
+                            }
+                        }));
+    }
+
+    /**
+     * Closes the writers that a failure has left open. Their locks would block the agent's abort.
+     */
+    void closeWriters() {
+        try {
+            for (Thread thread : threads) {
+                // Writers are not thread-safe.
+                if (!thread.join(INLETS_END_MAX)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        for (Sink sink : pipeline.sinks().values()) {
+            if (sink instanceof RemoteSink remote) {
+                remote.closeUnprepared();
+            }
+        }
     }
 
     private End ended() throws IOException {

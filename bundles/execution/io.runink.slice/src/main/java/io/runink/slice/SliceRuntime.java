@@ -29,7 +29,12 @@ final class SliceRuntime {
     private final Supplier<SlicePlugins> plugins;
     private final Exchange exchange;
 
-    SliceRuntime(ControlLink link, Supplier<SlicePlugins> plugins, Exchange exchange) {
+    /** Whether the JVM outlives the slice. */
+    private final boolean inThread;
+
+    SliceRuntime(
+            ControlLink link, Supplier<SlicePlugins> plugins, Exchange exchange, boolean inThread) {
+        this.inThread = inThread;
         this.link = link;
         this.plugins = plugins;
         this.exchange = exchange;
@@ -44,13 +49,15 @@ final class SliceRuntime {
             loaded = plugins.get();
         } catch (RuntimeException e) {
             SlicePlugins none = SlicePlugins.of(List.of(), List.of(), List.of());
-            return new ClaimExecution(link, none, exchange).failed("", e, null).exitStatus();
+            return new ClaimExecution(link, none, exchange, inThread)
+                    .failed("", e, null)
+                    .exitStatus();
         }
         send(new Ready(ProcessHandle.current().pid()));
         Optional<Mail> mail = firstClaim(loaded);
         StepOutput.connect(link);
         for (; mail.isPresent(); mail = link.receive()) {
-            ClaimExecution execution = new ClaimExecution(link, loaded, exchange);
+            ClaimExecution execution = new ClaimExecution(link, loaded, exchange, inThread);
             List<Grant> descriptors = mail.get().grants();
             Optional<Claim> claim = execution.read(mail.get());
             if (claim.filter(Claim::reusable).isEmpty()) {
@@ -103,7 +110,7 @@ final class SliceRuntime {
         return new WarmUp(
                 plugins,
                 (link, all) -> {
-                    ClaimExecution execution = new ClaimExecution(link, all, exchange);
+                    ClaimExecution execution = new ClaimExecution(link, all, exchange, false);
                     link.receive()
                             .ifPresent(mail ->
                                     execution

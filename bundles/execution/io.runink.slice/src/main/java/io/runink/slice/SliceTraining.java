@@ -29,7 +29,8 @@ public final class SliceTraining {
         int[] ends = Posix.datagramPair();
         Thread slice =
                 Thread.ofPlatform()
-                        .start(() -> SliceMain.run(ends[1], () -> SlicePlugins.load(plugins)));
+                        .start(() ->
+                                SliceMain.run(ends[1], () -> SlicePlugins.load(plugins), false));
         Posix.sendText(ends[0], Json.bytes(new SliceMessage.WarmUp()), List.of(), SEND_MILLIS_MAX);
         SliceMessage said;
         do {

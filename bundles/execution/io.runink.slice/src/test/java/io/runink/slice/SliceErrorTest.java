@@ -112,7 +112,7 @@ final class SliceErrorTest {
                                 new Mail("{".getBytes(StandardCharsets.UTF_8), List.of()));
                     }
                 };
-        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run())
+        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange(), true).run())
                 .isEqualTo(1);
         assertThat(sent.getLast())
                 .isInstanceOfSatisfying(
@@ -132,7 +132,8 @@ final class SliceErrorTest {
                         return Optional.empty();
                     }
                 };
-        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange()).run()).isZero();
+        assertThat(new SliceRuntime(link, TestAgent::plugins, new ArrowExchange(), true).run())
+                .isZero();
     }
 
     @Test

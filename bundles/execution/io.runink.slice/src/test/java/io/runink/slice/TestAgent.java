@@ -238,7 +238,11 @@ public final class TestAgent {
                         int exit = 70;
                         try {
                             exit =
-                                    new SliceRuntime(member, () -> plugins, new ArrowExchange())
+                                    new SliceRuntime(
+                                                    member,
+                                                    () -> plugins,
+                                                    new ArrowExchange(),
+                                                    true)
                                             .run();
                         } catch (IOException e) {
                             Failures.log("test slice", e);

@@ -213,12 +213,19 @@ public final class RemoteSink extends ParallelSink {
     /** Frees the connections of a task. A slice is stopped, and the agent aborts in a new one. */
     @Override
     public void abort() {
+        if (joined) {
+            closeUnprepared();
+        }
+    }
+
+    /** Closes the writer after a failure, unless it has prepared its rows. */
+    public void closeUnprepared() {
         try {
-            if (joined && prepared == null) {
+            if (prepared == null) {
                 writer.close();
             }
-        } catch (IOException e) {
-            Failures.log("a task's sink cannot be closed", e);
+        } catch (IOException | RuntimeException e) {
+            Failures.log("a sink cannot be closed", e);
         }
     }
 
