@@ -78,13 +78,14 @@ final class RaftBarnTest {
             try (Watch _ = barn.watch(known, seen::add)) {
                 long token = barn.submit(Samples.assign("r1"));
                 List<Change> taken = new ArrayList<>();
-                for (int i = 0; i < 2; i++) {
+                for (int i = 0; i < 3; i++) {
                     Change change = seen.poll(10, TimeUnit.SECONDS);
                     assertThat(change).isNotNull();
                     taken.add(change);
                 }
-                assertThat(taken.get(0).record()).isInstanceOf(BarnRecord.RunOpened.class);
-                assertThat(taken.get(1).record())
+                assertThat(taken.get(0).record()).isInstanceOf(BarnRecord.DatasetsPut.class);
+                assertThat(taken.get(1).record()).isInstanceOf(BarnRecord.RunOpened.class);
+                assertThat(taken.get(2).record())
                         .isInstanceOfSatisfying(
                                 BarnRecord.Assigned.class,
                                 assigned ->
