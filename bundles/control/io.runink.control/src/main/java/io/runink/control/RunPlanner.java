@@ -28,7 +28,6 @@ import io.runink.api.plan.RowReplay;
 import io.runink.api.plan.Usage;
 import io.runink.api.plugin.Plugin;
 import io.runink.api.plugin.Plugins;
-import io.runink.api.run.BookmarkMode;
 import io.runink.api.run.ExpectedInput;
 import io.runink.api.run.Reach;
 import io.runink.api.run.RunRequest;
@@ -129,7 +128,7 @@ final class RunPlanner {
         DatasetRecords records = DatasetRecords.of(image);
         boolean complete = records.imported() || image.runs().isEmpty();
         Schemes schemes = plugins().schemes().or(dag.schemes());
-        boolean again = BookmarkMode.of(request.again()).equals(BookmarkMode.RESTART);
+        boolean again = RunAttributes.of(request).restarts();
         new StoredMaskCheck(herd.name(), dag, read, records, complete, again, schemes).require();
     }
 

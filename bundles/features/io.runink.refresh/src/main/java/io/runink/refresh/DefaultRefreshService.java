@@ -63,6 +63,7 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
     private final Services services;
     private final Supplier<Workflows> workflows;
     private final Supplier<DagRegistry> registry;
+    private final Supplier<PipelineCatalog> catalog;
     private final StateReader reader;
     private final ExecutorService background =
             Executors.newThreadPerTaskExecutor(
@@ -73,6 +74,7 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
         this.services = services;
         this.workflows = services.lazy(Workflows.class);
         this.registry = services.lazy(DagRegistry.class);
+        this.catalog = services.lazy(PipelineCatalog.class);
         this.reader =
                 new StateReader(
                         services,
@@ -107,9 +109,7 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
 
     private CatalogNames names(Caller caller, String herd) {
         return new CatalogNames(name ->
-                services.need(PipelineCatalog.class)
-                        .dataset(caller, new PipelineCatalog.CatalogName(herd, name))
-                        .uri());
+                catalog.get().dataset(caller, new PipelineCatalog.CatalogName(herd, name)).uri());
     }
 
     private DatasetStatusList list(Caller caller, StateQuery query) {
