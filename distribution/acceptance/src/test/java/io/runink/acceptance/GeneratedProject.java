@@ -110,7 +110,11 @@ final class GeneratedProject {
                         .toList();
         for (int i = 0; i < 2 && !tables.isEmpty(); i++) {
             ModelPipeline pipeline = pipeline(Kind.INCREMENTAL, null);
-            Input input = input(pipeline, i == 0 ? pick(tables) : datasets.getLast());
+            // Unlike an exported contract, a reference to a log has no primary key.
+            Input input =
+                    i == 0
+                            ? input(pipeline, pick(tables))
+                            : new Input(datasets.getLast(), null, 0, 0, true);
             trigger(pipeline, List.of(input));
             output(new Branch(pipeline, List.of(input), false), Storage.APPEND);
         }

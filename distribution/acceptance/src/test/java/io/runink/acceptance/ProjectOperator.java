@@ -55,6 +55,7 @@ final class ProjectOperator {
             shell.program("cp", "-r").run(adapter.toString(), "adapter").exits(0);
         }
         store.createSources();
+        store.createLogs();
         apply();
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the sources of a {@link GeneratedProject} and reads its outputs, without the product. */
@@ -68,6 +69,19 @@ final class ProjectStore implements AutoCloseable {
                     shop,
                     "CREATE PUBLICATION %s FOR TABLE %s"
                             .formatted(files.project().id, String.join(", ", tables)));
+        }
+    }
+
+    /** A sink would create them with the primary key of its contract, which a log cannot have. */
+    void createLogs() throws SQLException {
+        for (ModelDataset log : files.project().outputs()) {
+            if (log.storage == Storage.APPEND) {
+                String columns =
+                        Stream.of(columns(log).split(",", -1))
+                                .map(it -> it + (it.matches("id|amount") ? " bigint" : " text"))
+                                .collect(joining(", "));
+                execute(warehouse, "CREATE TABLE %s (%s)".formatted(log, columns));
+            }
         }
     }
 
@@ -210,6 +224,10 @@ final class ProjectStore implements AutoCloseable {
                 return Map.of();
             }
             throw e;
+        }
+        if (table.storage == Storage.APPEND && rows.isEmpty()) {
+            // A log exists before its first run.
+            return Map.of();
         }
         Partitioning calendar = table.partitioning;
         return calendar == null
