@@ -5,7 +5,7 @@ const node = (page, name) => page.locator(".diagram").getByRole("button", { name
 export default async function ({ test, inspect, warehouse }) {
   await test("the graph shows state and freshness, zooms, and works with the keyboard", "viewer", async (page) => {
     await page.goto("#/graph");
-    for (const name of [/^Segment customers, Failed/, /^Archive returns, Incomplete/, /raw\.orders, Incomplete/, /staging\.segments, Failed/]) await node(page, name).waitFor();
+    for (const name of [/^Segment customers, Failed/, /^Archive returns, Incomplete/, /raw\.order_items, Incomplete/, /raw\.orders, Current/, /staging\.segments, Failed/]) await node(page, name).waitFor();
     await inspect(page, "graph");
 
     await node(page, /staging\.orders/).focus();
@@ -20,9 +20,11 @@ export default async function ({ test, inspect, warehouse }) {
   });
 
   await test("a large graph renders the nodes that scrolling or the keyboard reaches", "viewer", async (page) => {
-    const [sample] = (await warehouse.get("datasets")).datasets;
+    const sample = (await warehouse.get("datasets")).datasets.find((it) => it.writers.length > 0);
+    // The graph omits unused datasets. An unknown pipeline adds no node.
+    const writers = [{ ...sample.writers[0], pipeline: "Unknown", inputs: null, former: false }];
     const uri = (i) => `file:///lake/${i}.csv`;
-    const datasets = Array.from({ length: 1000 }, (_, i) => ({ ...sample, uri: uri(i), writers: [], readers: [], includes: i === 0 ? [uri(999)] : [] }));
+    const datasets = Array.from({ length: 1000 }, (_, i) => ({ ...sample, uri: uri(i), writers, readers: [], includes: i === 0 ? [uri(999)] : [] }));
     await page.route("**/api/v1/datasets", (route) => route.fulfill({ json: { datasets } }));
     await page.goto("#/graph");
     await node(page, /^0\.csv/).focus();
