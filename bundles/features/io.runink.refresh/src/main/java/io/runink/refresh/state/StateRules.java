@@ -95,15 +95,23 @@ final class StateRules {
         return new JobState(state.cause(), state.reason(), open);
     }
 
-    /** A reread covers the whole job, and must not hide the changes that it cannot apply. */
+    /**
+     * A reread covers the whole job, and must not hide the changes that it cannot apply. Weak masks
+     * stay on record, so they prevent only a reread with earlier code.
+     */
     private Optional<JobState> correctable(Branch branch, List<MissedRows> open) {
-        return open.isEmpty()
-                        || gaps.erasures.blocksReread(branch.job)
-                        || branch.job.branches.stream()
+        Job job = branch.job;
+        List<MissedRows> due = open.stream().filter(MissedRows::correctable).toList();
+        return due.isEmpty()
+                        || gaps.erasures.blocksReread(job)
+                        || job.branches.stream()
                                 .flatMap(it -> gaps.missed(it).stream())
+                                .filter(it ->
+                                        it.kind() != MissedRows.Kind.WEAK_MASK
+                                                || !job.newest.equals(job))
                                 .anyMatch(it -> it.open() && !it.correctable())
                 ? Optional.empty()
-                : because(reread(branch, open), MissedRows.reasons(open));
+                : because(reread(branch, due), MissedRows.reasons(due));
     }
 
     private static Cause reread(Branch branch, List<MissedRows> open) {

@@ -309,6 +309,27 @@ final class StoredRowRulesTest {
                 .startsWith("kept");
     }
 
+    @ParameterizedTest
+    @CsvSource({"LIFT, source, REPAIR_BEHIND_BOOKMARK", "LOST_CHANGE, copy, LOST_CHANGE"})
+    void leftoverRowsWithAWeakMaskDoNotPreventTheNextReread(
+            DatasetChange.Cause change, String table, Cause expected) {
+        store("copy", "", false, 1);
+        store("copy", "", true, 3, DatasetWrite.Rewrite.KEYS);
+        Job job = job("copy", "", input(DATABASE + "source", true), "UPSERT", 3);
+        assertThat(state("copy").cause()).isEqualTo(Cause.UNMASKED);
+
+        change(table, change, Periods.ALL, 4, "");
+        assertThat(state("copy").cause()).isEqualTo(expected);
+        run(job, 5);
+        change(
+                "copy",
+                DatasetChange.Cause.REREAD,
+                Periods.NONE,
+                5,
+                DatasetChange.owner("copy", bindings("", "")));
+        assertThat(state("copy").cause()).isEqualTo(Cause.UNMASKED);
+    }
+
     @Test
     void aRereadDoesNotHideTheErasedRowsOfAnEarlierPartition() {
         job("copy", "2026-03-01", input(DATABASE + "source", true), "UPSERT", 1).past = true;
