@@ -32,8 +32,11 @@ final class GeneratedDatasetsIT {
     /** States and erasures cover all herds, so a long search starts a new home regularly. */
     private static final int HISTORIES_PER_HOME = 14;
 
-    /** The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. */
-    private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,27";
+    /**
+     * The even ones cover all external sinks. The odd ones find the most faults of 1.1.0, and the
+     * last has a file trigger and logs.
+     */
+    private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,27,93";
 
     @TempDir Path root;
 
