@@ -93,6 +93,12 @@ final class DatasetHistory implements GeneratedHistory {
         for (ModelPipeline root : roots) {
             check(root.partitioning == null ? operator.run(root) : operator.backfill(root, 0, 1));
         }
+        // A refresh knows the models of a project only after its first run.
+        for (ModelPipeline dbt : pipelines(it -> it.kind == ModelPipeline.Kind.DBT)) {
+            if (dbt.trigger == null) {
+                check(operator.run(dbt));
+            }
+        }
         repair();
         List<Callable<String>> events =
                 List.of(
