@@ -1,5 +1,6 @@
 package io.runink.lineage;
 
+import io.runink.api.secret.SecretProvider;
 import io.runink.lineage.catalog.DatasetCatalog;
 import io.runink.lineage.catalog.DatasetReference;
 import io.runink.lineage.catalog.PipelineDatasets;
@@ -25,6 +26,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
 
     private final Services services;
     private final Supplier<DatasetStates> states;
+    private final Supplier<SecretProvider> secrets;
 
     private final PipelineDatasets datasets = new PipelineDatasets();
 
@@ -32,6 +34,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
     public DefaultPipelineCatalog(@Reference Services services) {
         this.services = services;
         this.states = services.lazy(DatasetStates.class);
+        this.secrets = services.lazy(SecretProvider.class);
     }
 
     @Override
@@ -86,7 +89,7 @@ public final class DefaultPipelineCatalog implements PipelineCatalog {
 
     @Override
     public DatasetDetail detail(Caller caller, CatalogName name) {
-        return catalog(caller, name.herd()).detail(name.name(), states);
+        return catalog(caller, name.herd()).detail(name.name(), states, secrets);
     }
 
     private DatasetCatalog catalog(Caller caller, String herd) {

@@ -13,6 +13,7 @@ import io.runink.api.barn.BarnCommand;
 import io.runink.api.dag.PartitionKey;
 import io.runink.api.herd.Herd;
 import io.runink.api.scheme.Schemes;
+import io.runink.api.secret.SecretProvider;
 import io.runink.api.workflow.Workflow;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
@@ -47,6 +48,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +190,23 @@ final class DatasetDetailTest {
 
         assertThat(show("people").protection().getFirst().forms().getFirst().masks())
                 .containsExactly(new FormMask("redact", "", "", false, true));
+    }
+
+    @Test
+    void aLaterCopyOfEarlierPseudonymsHasAReplacedSecret() {
+        bench.services.add(SecretProvider.class, this, () -> (_, _) -> Optional.of(new byte[] {2}));
+        bench.barn.submit(new DatasetUpdate.Secret("demo", "pepper", "f00d1").command());
+        String current = Form.Mask.fingerprint(bench.barn.id(), new byte[] {2});
+        DatasetChange replacement = change(Cause.REPLACED_SECRET, Periods.ALL, 2, "pepper");
+        store("demo", PEOPLE, List.of(layer(email(pseudonym("f00d1")), "", 3, false)), replacement);
+        assertThat(show("people").protection().getFirst().forms())
+                .extracting(it -> it.masks().getFirst().replaced())
+                .containsExactly(true);
+
+        store("demo", PEOPLE, List.of(layer(email(pseudonym(current)), "", 1, false)));
+        assertThat(show("people").protection().getFirst().forms())
+                .extracting(it -> it.masks().getFirst().replaced())
+                .containsExactly(true, false);
     }
 
     @Test

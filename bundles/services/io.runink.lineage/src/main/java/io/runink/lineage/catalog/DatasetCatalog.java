@@ -7,6 +7,7 @@ import io.runink.api.scheme.ConnectorTrait;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.Schemes;
+import io.runink.api.secret.SecretProvider;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.Periods;
@@ -100,7 +101,8 @@ public final class DatasetCatalog {
     }
 
     /** Likewise, with its record. */
-    public DatasetDetail detail(String name, Supplier<DatasetStates> states) {
+    public DatasetDetail detail(
+            String name, Supplier<DatasetStates> states, Supplier<SecretProvider> secrets) {
         CatalogEntry entry = find(name);
         boolean readable = readsContracts(entry.herd());
         StoredColumns columns =
@@ -108,7 +110,8 @@ public final class DatasetCatalog {
                         context,
                         records,
                         entry,
-                        it -> context.may(Action.RUN_READ, it) && readsContracts(it));
+                        it -> context.may(Action.RUN_READ, it) && readsContracts(it),
+                        secrets);
         return new DatasetDetail(
                 describe(entry, covering(entry)),
                 readable ? columns.contents() : StoredColumns.HIDDEN,

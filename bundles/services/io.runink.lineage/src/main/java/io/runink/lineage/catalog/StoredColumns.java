@@ -1,6 +1,7 @@
 package io.runink.lineage.catalog;
 
 import io.runink.api.dag.Node;
+import io.runink.api.secret.SecretProvider;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetChange;
 import io.runink.dataset.DatasetRecord;
@@ -18,6 +19,7 @@ import io.runink.service.catalog.DatasetDetail.ProtectedColumn;
 import io.runink.service.catalog.DatasetDetail.RowAge;
 import io.runink.service.catalog.DatasetDetail.StoredForm;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.spi.connector.ColumnNames;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +69,8 @@ final class StoredColumns {
     private final DatasetRecords records;
     private final CatalogEntry entry;
     private final Predicate<String> readable;
+    private final Supplier<SecretProvider> secrets;
+    private final Map<String, String> fingerprints = new HashMap<>();
     private final List<DatasetRecord> own;
 
     /** The contents that the contracts of the readers declare. */
@@ -83,7 +88,9 @@ final class StoredColumns {
             ServiceContext context,
             DatasetRecords records,
             CatalogEntry entry,
-            Predicate<String> readable) {
+            Predicate<String> readable,
+            Supplier<SecretProvider> secrets) {
+        this.secrets = secrets;
         this.context = context;
         this.records = records;
         this.entry = entry;
@@ -286,12 +293,26 @@ final class StoredColumns {
                 !mask.secret().isEmpty()
                         && !latest.computeIfAbsent(mask.key(), _ -> mask.secret())
                                 .equals(mask.secret());
+        // A copy of earlier rows can be newer than the replacement, so times are the last resort.
+        String now =
+                mask.secret().isEmpty()
+                        ? ""
+                        : fingerprints.computeIfAbsent(mask.key(), this::replacement);
         return new FormMask(
                 mask.method().text(),
                 mask.precision(),
                 mask.key(),
-                differs || replacedSince(mask.key(), in.written()),
+                now.isEmpty()
+                        ? differs || replacedSince(mask.key(), in.written())
+                        : !now.equals(mask.secret()),
                 mask.claimed());
+    }
+
+    /** Returns the fingerprint of a secret; empty if it was never replaced, or cannot be opened. */
+    private String replacement(String secret) {
+        return records.originalSecret(entry.herd(), secret).isEmpty()
+                ? ""
+                : new DatasetChangeLog(context).fingerprint(secrets.get(), entry.herd(), secret);
     }
 
     /** One change spans all replacements of a secret, so its end is the latest. */
