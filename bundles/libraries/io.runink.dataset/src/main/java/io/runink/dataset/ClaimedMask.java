@@ -79,7 +79,7 @@ public record ClaimedMask(
             boolean written = false;
             boolean proven = true;
             for (DatasetRecord record : found) {
-                weaker(columns(lastRead(dag, source, records, record), field), mask, it -> it)
+                weaker(columns(unread(dag, source, records, record), field), mask, it -> it)
                         .map(it ->
                                 new Contradiction(
                                         record.dataset(), "", Optional.of(it), Rows.UNREAD_CHANGES))
@@ -104,18 +104,15 @@ public record ClaimedMask(
         return all;
     }
 
-    /**
-     * Returns the content that a source of changes assumed in its last run. Its next changes begin
-     * with such rows, even if all of them have been overwritten since.
-     */
-    private static Content lastRead(
+    /** Returns the content that the next changes of a source may have. */
+    private static Content unread(
             Dag dag, Node.Source source, DatasetRecords records, DatasetRecord record) {
         return record.readers().reversed().stream()
                 .filter(_ -> !source.changes().isEmpty())
                 .filter(it ->
                         it.pipeline().equals(dag.scenario()) && it.node().equals(source.name()))
                 .findFirst()
-                .map(it -> records.content(it.content()))
+                .map(it -> records.content(it.unread()))
                 .orElse(Content.UNKNOWN);
     }
 

@@ -35,8 +35,20 @@ public record DatasetRecord(
      *     contract that it has used, because only a later version can withdraw what a contract has
      *     declared
      * @param content the digest of the content that its contract declares; empty for a task
+     * @param unread the digest of the content that its next changes may have, even if those rows
+     *     have been overwritten since its last run; empty unless it reads changes
      */
-    public record Reader(String pipeline, String node, String contract, String content) {
+    public record Reader(
+            String pipeline, String node, String contract, String content, String unread) {
+
+        /** Describes one that reads only the current rows. */
+        public Reader(String pipeline, String node, String contract, String content) {
+            this(pipeline, node, contract, content, "");
+        }
+
+        Reader withUnread(String digest) {
+            return new Reader(pipeline, node, contract, content, digest);
+        }
 
         boolean replaces(Reader other) {
             return pipeline.equals(other.pipeline)
@@ -73,6 +85,14 @@ public record DatasetRecord(
         return dataset.uri();
     }
 
+    /** Returns the digests of all contents that it refers to. */
+    public Stream<String> contents() {
+        return Stream.concat(
+                        inAnyVersion().layers.stream().map(Layer::content),
+                        readers.stream().flatMap(it -> Stream.of(it.content(), it.unread())))
+                .filter(it -> !it.isEmpty());
+    }
+
     /** Returns the layers that have rows in some periods. */
     public List<Layer> layers(Periods periods) {
         return layers.stream().filter(it -> it.periods().overlaps(periods)).toList();
@@ -99,6 +119,10 @@ public record DatasetRecord(
         return new DatasetRecord(dataset, others, readers, changes, replaced);
     }
 
+    DatasetRecord withReaders(List<Reader> others) {
+        return new DatasetRecord(dataset, layers, others, changes, replaced);
+    }
+
     DatasetRecord withReplaced(Layer all) {
         return new DatasetRecord(dataset, layers, readers, changes, all);
     }
@@ -116,7 +140,7 @@ public record DatasetRecord(
         List<Reader> all = new ArrayList<>(readers);
         all.removeIf(reader::replaces);
         all.add(reader);
-        return new DatasetRecord(dataset, layers, all, changes, replaced);
+        return withReaders(all);
     }
 
     /** Returns a copy with a change. One that is reported before and after its effect is merged. */

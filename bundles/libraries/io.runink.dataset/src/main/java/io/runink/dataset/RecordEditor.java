@@ -96,6 +96,32 @@ public final class RecordEditor {
         if (!begun(write)) {
             records.put(with(record, List.of(write.layer(from, from))));
         }
+        addToUnreadChanges(write);
+    }
+
+    /** A source of changes receives these rows even after a later run has overwritten them. */
+    private void addToUnreadChanges(DatasetWrite write) {
+        DatasetId id = write.dataset().id();
+        List<DatasetRecord> all = new ArrayList<>(records.inOtherHerds(id));
+        records.find(id).ifPresent(all::add);
+        for (DatasetRecord record : all) {
+            List<DatasetRecord.Reader> readers =
+                    record.readers().stream().map(it -> receiving(it, write)).toList();
+            if (!readers.equals(record.readers())) {
+                records.put(record.withReaders(readers));
+            }
+        }
+    }
+
+    private DatasetRecord.Reader receiving(DatasetRecord.Reader reader, DatasetWrite write) {
+        if (reader.unread().isEmpty()) {
+            return reader;
+        }
+        Content unread = records.content(reader.unread());
+        Content written = records.content(write.content());
+        return written.weakerThan(unread).isEmpty()
+                ? reader
+                : reader.withUnread(add(unread.plus(written)));
     }
 
     private boolean begun(DatasetWrite write) {
@@ -119,6 +145,7 @@ public final class RecordEditor {
     public void complete(DatasetWrite write, Instant from, Instant until, Instant before) {
         DatasetRecord record = record(write.dataset(), write.pipeline(), write.node());
         records.put(with(overwritten(record, write, before), List.of(write.layer(from, until))));
+        addToUnreadChanges(write);
     }
 
     /**

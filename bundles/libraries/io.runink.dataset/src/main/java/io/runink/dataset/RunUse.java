@@ -105,7 +105,12 @@ public final class RunUse {
         String contract = dag().contract(source.contract()).id();
         return new DatasetUpdate.Read(
                 dataset,
-                new DatasetRecord.Reader(dag().scenario(), source.name(), contract, content));
+                new DatasetRecord.Reader(
+                        dag().scenario(),
+                        source.name(),
+                        contract,
+                        content,
+                        source.changes().isEmpty() ? "" : content));
     }
 
     /** Returns what the records say about the rows that a source reads. */

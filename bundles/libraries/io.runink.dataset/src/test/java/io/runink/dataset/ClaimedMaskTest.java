@@ -249,13 +249,39 @@ final class ClaimedMaskTest {
     void unreadChangesBeginWithTheRowsOfTheLastRun(String changes, String read, String expected) {
         options = Map.of("changes", List.of(changes));
         write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
-        Dataset dataset = Dataset.of("other", TABLE, Schemes.RELEASED).orElseThrow();
-        String declared = editor.add(content("email", read));
-        editor.read(
-                new DatasetUpdate.Read(
-                        dataset, new DatasetRecord.Reader("S", "in", "c", declared)));
+        readChanges("other", read);
 
         assertThat(verdict(TABLE)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other, clear, weaker",
+        "reading, clear, weaker",
+        "other, generalize/2, weaker",
+        "other, pseudonym, confirmed",
+        "other, redact, confirmed"
+    })
+    void unreadChangesIncludeRowsThatWereOverwrittenBetweenTwoRuns(
+            String herd, String between, String expected) {
+        options = Map.of("changes", List.of("all"));
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
+        readChanges(herd, "pseudonym");
+
+        write(TABLE, content("email", between), Periods.ALL, Rewrite.ALL);
+        write(TABLE, content("email", "pseudonym"), Periods.ALL, Rewrite.ALL);
+        assertThat(verdict(TABLE)).isEqualTo(expected);
+
+        readChanges(herd, "pseudonym");
+        assertThat(verdict(TABLE)).isEqualTo("confirmed");
+    }
+
+    private void readChanges(String herd, String mask) {
+        String declared = editor.add(content("email", mask));
+        editor.read(
+                new DatasetUpdate.Read(
+                        Dataset.of(herd, TABLE, Schemes.RELEASED).orElseThrow(),
+                        new DatasetRecord.Reader("S", "in", "c", declared, declared)));
     }
 
     @Test

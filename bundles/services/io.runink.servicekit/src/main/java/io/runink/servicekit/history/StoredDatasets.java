@@ -6,11 +6,9 @@ import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
-import io.runink.dataset.Layer;
 import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,11 +74,7 @@ public final class StoredDatasets {
         List<DatasetRecord> records = derived.in("").map(it -> it.before(since)).toList();
         List<Content> contents =
                 records.stream()
-                        .map(DatasetRecord::inAnyVersion)
-                        .flatMap(it ->
-                                Stream.concat(
-                                        it.layers().stream().map(Layer::content),
-                                        it.readers().stream().map(DatasetRecord.Reader::content)))
+                        .flatMap(DatasetRecord::contents)
                         .distinct()
                         .filter(derived::has)
                         .map(derived::content)
