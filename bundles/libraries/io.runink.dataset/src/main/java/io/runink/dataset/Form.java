@@ -33,6 +33,9 @@ public record Form(List<Mask> masks) {
     public record Mask(
             Masking method, String key, String precision, String secret, boolean claimed) {
 
+        /** The fingerprint of any value that was replaced before the home had records. */
+        public static final String EARLIER_SECRET = "earlier";
+
         /** Describes a mask that a run has applied. */
         public Mask(Masking method, String key, String precision, String secret) {
             this(method, key, precision, secret, false);

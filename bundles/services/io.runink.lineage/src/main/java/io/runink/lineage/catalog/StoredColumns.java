@@ -290,9 +290,10 @@ final class StoredColumns {
      */
     private FormMask mask(Form.Mask mask, Rows in, Map<String, String> latest) {
         boolean differs =
-                !mask.secret().isEmpty()
-                        && !latest.computeIfAbsent(mask.key(), _ -> mask.secret())
-                                .equals(mask.secret());
+                mask.secret().equals(Form.Mask.EARLIER_SECRET)
+                        || (!mask.secret().isEmpty()
+                                && !latest.computeIfAbsent(mask.key(), _ -> mask.secret())
+                                        .equals(mask.secret()));
         // A copy of earlier rows can be newer than the replacement, so times are the last resort.
         String now =
                 mask.secret().isEmpty()

@@ -9,6 +9,7 @@ import io.runink.api.dag.DagCompiler;
 import io.runink.api.error.Outcome;
 import io.runink.api.error.RuninkException;
 import io.runink.api.herd.Herd;
+import io.runink.api.log.DecisionLog;
 import io.runink.api.node.HomeReplica;
 import io.runink.api.plugin.Plugins;
 import io.runink.api.run.RunReport;
@@ -68,6 +69,11 @@ public final class ServiceContext {
     /** Returns the Barn with the platform's rights. Check the caller's before exposing its data. */
     public Barn platformBarn() {
         return services.need(Barn.class);
+    }
+
+    /** Returns the decisions of all herds. Check the caller's rights before exposing them. */
+    public DecisionLog platformDecisions() {
+        return services.need(DecisionLog.class);
     }
 
     public Plugins plugins() {

@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Derives dataset records from the retained runs, DAGs and parts, with the rules that apply to live
- * runs. Of the runs of one definition, it needs only a few. Secrets remain unknown.
+ * runs. Of the runs of one definition, it needs only a few.
  */
 final class HistoryImport {
 
@@ -84,6 +84,7 @@ final class HistoryImport {
             List<Object> basis, List<DatasetWrite> writes, List<DatasetUpdate.Read> reads) {}
 
     private final ServiceContext context;
+    private final ReplacedSecrets secrets;
     private final RecordEditor editor = new RecordEditor(BarnImage.EMPTY);
     private final Map<String, Optional<Dag>> dags = new HashMap<>();
     private final Map<List<Object>, PipelineUse> pipelines = new HashMap<>();
@@ -91,6 +92,8 @@ final class HistoryImport {
 
     HistoryImport(ServiceContext context) {
         this.context = context;
+        this.secrets =
+                new ReplacedSecrets(context.platformBarn().image(), context::platformDecisions);
     }
 
     DatasetRecords records() {
@@ -239,7 +242,12 @@ final class HistoryImport {
             return;
         }
         PipelineUse pipeline = pipeline(run, compiled);
-        RunUse use = new RunUse(pipeline, run.bindings(), editor.records(), _ -> "");
+        RunUse use =
+                new RunUse(
+                        pipeline,
+                        run.bindings(),
+                        editor.records(),
+                        name -> secrets.fingerprint(run.herd(), name, event.from()));
         List<DatasetWrite> writes = new ArrayList<>();
         TaskNode.of(use.dag())
                 .filter(it -> !it.builtIn() && !run.bindings().replaced().containsKey(it.node()))
@@ -263,6 +271,7 @@ final class HistoryImport {
                 List.of(
                         use.dag().nodes(Node.Source.class).map(use::input).toList(),
                         event.outcome(),
+                        secrets.countAfter(event.from()),
                         event.group().definition().replay(),
                         mayHaveRejected(event));
         Analysis known = analyses.get(pipeline);
