@@ -3,6 +3,7 @@ package io.runink.acceptance;
 import static io.runink.acceptance.OperatedHerd.items;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.acceptance.HistoryServer.Disruption;
 import io.runink.acceptance.ModelDataset.Input;
 import io.runink.acceptance.ModelDataset.Part;
 import io.runink.acceptance.ModelDataset.Storage;
@@ -10,6 +11,7 @@ import io.runink.acceptance.ModelRows.Row;
 import io.runink.acceptance.Violations.Kind;
 import io.runink.connector.postgres.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +43,8 @@ final class DatasetHistory implements GeneratedHistory {
     private static final String SOURCE_CHANGED = "RNK-QUARANTINE-007";
 
     private final Random random;
+    private final HistoryServer server;
+    private final Disruption disruption;
     private final Runi runi;
     private final OperatedHerd herd;
     private final Violations violations;
@@ -65,10 +69,14 @@ final class DatasetHistory implements GeneratedHistory {
     private boolean hasFailed;
     private boolean certified;
 
-    DatasetHistory(int seed, Runi runi, ExternalSinks sinks, Violations violations)
+    DatasetHistory(
+            int seed, HistoryServer server, Path folder, ExternalSinks sinks, Violations violations)
             throws IOException, SQLException {
-        this.runi = runi;
+        this.server = server;
+        this.runi = server.at(folder);
         this.violations = violations;
+        disruption = Disruption.of(seed);
+        violations.ignored = disruption == Disruption.UPGRADE;
         // The first values of Random are similar for adjacent seeds.
         random = new Random(new SplittableRandom(seed).nextLong());
         project = new GeneratedProject(seed, random);
@@ -123,8 +131,7 @@ final class DatasetHistory implements GeneratedHistory {
             // An event that does not apply returns an empty text.
             String event = project.pick(events).call();
             if (!event.isEmpty()) {
-                check(event);
-                played++;
+                check(++played == EVENTS / 2 + 1 ? disrupt(event) : event);
             }
         }
         privacy.checkRecords();
@@ -135,6 +142,26 @@ final class DatasetHistory implements GeneratedHistory {
             certify();
         }
         privacy.checkPlaces();
+    }
+
+    private String disrupt(String event) throws Exception {
+        if (disruption == Disruption.NONE) {
+            return event;
+        }
+        if (disruption == Disruption.KILL) {
+            // Nothing says whether an interrupted task has had its effect.
+            oracle.excused.addAll(pipelines(ModelPipeline::isTask));
+        } else {
+            check(event);
+        }
+        if (disruption == Disruption.UPGRADE) {
+            // The earlier release has missed runs, and started others that have failed.
+            oracle.doubt(project.outputs());
+            oracle.excused.addAll(project.pipelines);
+        }
+        server.apply(disruption, runi);
+        violations.ignored = false;
+        return disruption + " after " + event;
     }
 
     private void fillSources() {

@@ -31,6 +31,8 @@ final class DatasetOracle {
     private static final Duration PATIENCE =
             Duration.ofSeconds(Integer.getInteger("datasets.patience", 30));
 
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(1);
+
     private static final Duration POLL = Duration.ofMillis(30);
 
     private record Run(String id, Job job, String trigger, boolean completed) {}
@@ -150,6 +152,7 @@ final class DatasetOracle {
 
     private Snapshot settle() {
         Instant[] idle = {Instant.MAX};
+        Duration patience = violations.ignored ? SHORT_PATIENCE : PATIENCE;
         return Waits.await()
                 .pollInterval(POLL)
                 .until(
@@ -160,7 +163,7 @@ final class DatasetOracle {
                             }
                             return it.isPresent()
                                     && (missing(it.get()).isEmpty()
-                                            || idle[0].plus(PATIENCE).isBefore(Instant.now()));
+                                            || idle[0].plus(patience).isBefore(Instant.now()));
                         })
                 .orElseThrow();
     }

@@ -3,6 +3,7 @@ package io.runink.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.runink.acceptance.HistoryServer.Disruption;
 import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,33 +32,35 @@ final class GeneratedDatasetsIT {
     private static final Set<String> WITHOUT_SERVER = Set.of("oracle", "sqlserver");
 
     /** States and erasures cover all herds, so a long search starts a new home regularly. */
-    private static final int HISTORIES_PER_HOME = 14;
+    private static final int HISTORIES_PER_HOME = 15;
 
     /**
-     * The even ones cover all external sinks. The odd ones find the most faults of 1.1.0, and the
-     * last has a file trigger and logs.
+     * The even ones cover all external sinks. The odd ones find the most faults of 1.1.0. The last
+     * has a file trigger and logs, and 11, 17 and 27 have a {@link Disruption}.
      */
-    private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,27,93";
+    private static final String CI_SEEDS = "1,2,4,6,8,9,10,11,12,14,15,16,17,27,93";
 
     @TempDir Path root;
 
     private final List<String> failures = new ArrayList<>();
     private int certified;
+    private @Nullable Path earlier;
 
     @Test
     void statesTriggersAndCertificatesAgreeWithTheModel() throws Exception {
         List<Integer> seeds = seeds();
         try (ExternalSinks sinks = new ExternalSinks(folder("served"))) {
             for (int first = 0; first < seeds.size(); first += HISTORIES_PER_HOME) {
-                Runi home = new Runi(folder("server" + first));
-                try (DedicatedServer _ = new DedicatedServer(home)) {
-                    home.run("plugin", "install", JdbcIT.driver()).exits(0);
-                    home.run("plugin", "install", JdbcIT.driver("com.mysql.cj.jdbc.Driver"))
-                            .exits(0);
+                try (HistoryServer server = new HistoryServer(new Runi(folder("server" + first)))) {
+                    server.installDrivers();
                     for (int seed :
                             seeds.subList(
                                     first, Math.min(seeds.size(), first + HISTORIES_PER_HOME))) {
-                        play(seed, home.at(folder("seed" + seed)).overSocket(), sinks);
+                        if (Disruption.of(seed) == Disruption.UPGRADE) {
+                            playWithUpgrade(seed, sinks);
+                        } else {
+                            play(seed, server, sinks);
+                        }
                     }
                 }
             }
@@ -80,17 +84,28 @@ final class GeneratedDatasetsIT {
         return Stream.of(seeds.split(",", -1)).map(Integer::valueOf).toList();
     }
 
+    private void playWithUpgrade(int seed, ExternalSinks sinks) throws Exception {
+        if (earlier == null) {
+            earlier = EarlierRelease.distribution("a590a4a", HistoryServer.EARLIER_RELEASE, root);
+        }
+        try (HistoryServer server = new HistoryServer(new Runi(folder("old" + seed), earlier))) {
+            play(seed, server, sinks);
+        }
+    }
+
     /** Odd seeds chain simple pipelines. Even seeds combine all steps and sinks in a few. */
-    private void play(int seed, Runi runi, ExternalSinks sinks) throws Exception {
+    private void play(int seed, HistoryServer server, ExternalSinks sinks) throws Exception {
+        Path folder = folder("seed" + seed);
         long begin = System.nanoTime();
         Violations violations = new Violations();
         try (GeneratedHistory history =
                 seed % 2 == 1
-                        ? new DatasetHistory(seed, runi, sinks, violations)
-                        : new PrivacyHistory(seed / 2, runi, sinks, violations)) {
+                        ? new DatasetHistory(seed, server, folder, sinks, violations)
+                        : new PrivacyHistory(seed / 2, server.at(folder), sinks, violations)) {
             try {
                 history.play();
             } catch (AssertionError | ConditionTimeoutException e) {
+                violations.ignored = false;
                 violations.require(false, Kind.ERROR, e.toString());
             }
             certified += history.certified() ? 1 : 0;

@@ -1,5 +1,6 @@
 package io.runink.acceptance;
 
+import io.runink.acceptance.HistoryServer.Disruption;
 import io.runink.acceptance.ModelDataset.Branch;
 import io.runink.acceptance.ModelDataset.Input;
 import io.runink.acceptance.ModelDataset.Storage;
@@ -38,7 +39,7 @@ final class GeneratedProject {
 
     private static final int SEEDS_PER_LOG = 10;
 
-    /** Omits what release 1.1.0 lacks, so that the test can show the faults of that release. */
+    /** Whether the test is to show the faults of release 1.1.0. */
     static final boolean RELEASED = Boolean.getBoolean("datasets.released");
 
     private static final ZoneId UTC = ZoneId.of("UTC");
@@ -61,9 +62,13 @@ final class GeneratedProject {
     /** The partitions that the partitioned load has data for. */
     final List<String> periods = new ArrayList<>();
 
+    /** Whether it omits what release 1.1.0 lacks. */
+    final boolean compatible;
+
     private final Random random;
 
     GeneratedProject(int seed, Random random) {
+        this.compatible = RELEASED || Disruption.of(seed) == Disruption.UPGRADE;
         this.id = "d" + seed;
         this.random = random;
         keyMask = oneIn(3) ? "PSEUDONYM" : "";
@@ -82,10 +87,10 @@ final class GeneratedProject {
         for (int i = 2 + random.nextInt(2); i > 0; i--) {
             reader(pick(List.of(Kind.COPY, Kind.INCREMENTAL, Kind.QUERY, Kind.QUERY, Kind.TASK)));
         }
-        if (seed % SEEDS_PER_FILE_TRIGGER == 5 && !RELEASED) {
+        if (seed % SEEDS_PER_FILE_TRIGGER == 5 && !compatible) {
             watchFiles();
         }
-        if (seed % SEEDS_PER_LOG == 3 && !RELEASED) {
+        if (seed % SEEDS_PER_LOG == 3 && !compatible) {
             appendToLogs();
         }
     }
@@ -263,7 +268,7 @@ final class GeneratedProject {
                         ? own
                         : new Partitioning(ChronoUnit.DAYS, own.zone());
         int earlier = window != null && oneIn(3) ? 1 : 0;
-        boolean byRef = oneIn(2) && !reader.isTask() && !dataset.writer().isTask() && !RELEASED;
+        boolean byRef = oneIn(2) && !reader.isTask() && !dataset.writer().isTask() && !compatible;
         return new Input(dataset, window, earlier, random.nextInt(3), byRef);
     }
 

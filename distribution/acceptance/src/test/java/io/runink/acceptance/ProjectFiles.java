@@ -168,7 +168,7 @@ record ProjectFiles(
         Partitioning calendar = pipeline.partitioning;
         Input trigger = pipeline.trigger;
         // A triggered pipeline takes its zone from a schedule or from its trigger.
-        boolean zoned = trigger != null && trigger.spelling() > 0 && !GeneratedProject.RELEASED;
+        boolean zoned = trigger != null && trigger.spelling() > 0 && !project.compatible;
         if (calendar != null) {
             tags.add("@runs(partition=\"%s\")".formatted(calendar.name()));
             if (pipeline.due != null && !zoned) {

@@ -37,7 +37,8 @@ final class ProjectOperator {
 
     void create() throws Exception {
         TestHerd definition = TestHerd.named(project.id, runi);
-        (project.oneIn(2) ? definition.requiringMasks() : definition)
+        // Release 1.1.0 calls copies of masked values unmasked.
+        (project.oneIn(2) && !violations.ignored ? definition.requiringMasks() : definition)
                 .inThreads()
                 .grant("hosts", "localhost:" + files.warehouse().port())
                 .grant("commands", "python3")

@@ -39,8 +39,6 @@ final class RollingUpgradeIT {
     /** One command that reads the Barn some hundred times, an entry or two each. */
     private static final String READS = "runink:herds;".repeat(400);
 
-    private static final long BUILD_MINUTES = 60;
-
     /** Longer than a draining node's grace period. */
     private static final long COMPLETE_SECONDS = 120;
 
@@ -56,7 +54,7 @@ final class RollingUpgradeIT {
 
     @Test
     void losesNothingAndCommitsBookmarksOnceAllNodesAreUpgraded() throws Exception {
-        Path released = distribution(RELEASE, "runink.released");
+        Path released = EarlierRelease.distribution(RELEASE, "runink.released", temporary);
         for (int i = 1; i <= 3; i++) {
             join("n" + i, released);
         }
@@ -89,7 +87,7 @@ final class RollingUpgradeIT {
     @CsvSource({"ae6e677, runink.previous", "4772f06, runink.latest"})
     void whatANodeWorksOnWhenItIsUpgradedCompletesOnAnother(String commit, String property)
             throws Exception {
-        Path previous = distribution(commit, property);
+        Path previous = EarlierRelease.distribution(commit, property, temporary);
         for (int i = 1; i <= 3; i++) {
             join("n" + i, previous);
         }
@@ -119,7 +117,7 @@ final class RollingUpgradeIT {
 
     @Test
     void deploymentsContinueAndEarlierRunsAreImportedIntoDatasetRecords() throws Exception {
-        Path previous = distribution("a590a4a", "runink.eleventh");
+        Path previous = EarlierRelease.distribution("a590a4a", "runink.eleventh", temporary);
         for (int i = 1; i <= 3; i++) {
             join("n" + i, previous);
         }
@@ -255,36 +253,6 @@ final class RollingUpgradeIT {
     private static long completed(Runi node) {
         JsonNode known = node.run("runs", "list", "--json").exits(0).json();
         return known.findValuesAsText("status").stream().filter("completed"::equals).count();
-    }
-
-    /** Returns the distribution that a property names, or builds that of a commit. */
-    private Path distribution(String commit, String property)
-            throws IOException, InterruptedException {
-        String built = System.getProperty(property, "");
-        if (!built.isEmpty()) {
-            return Path.of(built);
-        }
-        Path source = Files.createDirectory(temporary.resolve("released"));
-        Process build =
-                new ProcessBuilder(
-                                "sh",
-                                "-ec",
-                                """
-                                git -C "$1" archive "$2" | tar -x
-                                exec "$3/bin/mvn" -q -B package -DskipTests \
-                                    -Dspotless.check.skip=true -pl distribution/assembly -am
-                                """,
-                                "sh",
-                                System.getProperty("runink.checkout"),
-                                commit,
-                                System.getProperty("runink.maven.home"))
-                        .directory(source.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(temporary.resolve("build.log").toFile())
-                        .start();
-        assertThat(build.waitFor(BUILD_MINUTES, TimeUnit.MINUTES)).isTrue();
-        assertThat(build.exitValue()).as(Files.readString(temporary.resolve("build.log"))).isZero();
-        return source.resolve("distribution/assembly/target/runink");
     }
 
     private void join(String name, Path distribution) throws IOException, InterruptedException {

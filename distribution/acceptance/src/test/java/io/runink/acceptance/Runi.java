@@ -59,6 +59,7 @@ final class Runi {
     private final Map<String, String> environment =
             new HashMap<>(Map.of("CI", "true", "RUNINK_JAVA_OPTIONS", JAVA_OPTIONS));
     private List<String> before = List.of();
+    private Path installation;
     private List<String> program;
     private String input = "";
     private @Nullable Path outputs;
@@ -71,7 +72,19 @@ final class Runi {
     /** {@code runi} of another build. */
     Runi(Path folder, Path distribution) {
         this.folder = folder;
+        this.installation = distribution;
         this.program = List.of(distribution.resolve("bin/runi").toString());
+    }
+
+    /** Uses another build for later commands. */
+    Runi from(Path distribution) {
+        installation = distribution;
+        return program(distribution.resolve("bin/runi").toString());
+    }
+
+    /** Returns the build that it uses. */
+    Path installation() {
+        return installation;
     }
 
     record Result(int exit, String out, String err) {

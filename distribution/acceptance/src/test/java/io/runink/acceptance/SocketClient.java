@@ -30,7 +30,7 @@ final class SocketClient {
                         false,
                         "rw-r--r--",
                         environment,
-                        Runi.distribution().toString());
+                        runi.installation().toString());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console =

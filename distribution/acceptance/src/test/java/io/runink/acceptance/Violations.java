@@ -48,8 +48,11 @@ final class Violations {
     /** The event that is being checked. */
     String event = "";
 
+    /** Whether an earlier release is running, whose faults are known. */
+    boolean ignored;
+
     void require(boolean condition, Kind kind, String violation) {
-        if (!condition && texts.add(violation)) {
+        if (!condition && !ignored && texts.add(violation)) {
             kinds.add(kind);
             first.putIfAbsent(
                     kind + event.replaceFirst("\\d+: ([\\w-]+).*", "$1"),
