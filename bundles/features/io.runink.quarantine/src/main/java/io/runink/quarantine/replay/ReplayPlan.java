@@ -298,7 +298,36 @@ public final class ReplayPlan {
                             + parent()
                             + "' first; otherwise run the pipeline again");
         }
+        requireOutput();
         return request(null);
+    }
+
+    /** A run without outputs is not committed, so it would succeed and resolve no row. */
+    private void requireOutput() {
+        Map<String, String> written = outputs();
+        if (dag.nodes(Node.Sink.class)
+                .map(it -> DatasetUri.parse(written.getOrDefault(it.name(), "")))
+                .allMatch(it -> it.filter(DatasetUri::discards).isPresent())) {
+            throw QuarantineError.ALREADY_THERE.exception(
+                    "only %s could receive the rows, and run '%s' did not write there"
+                            .formatted(route.sinks(), parent()),
+                    "if an earlier run has written them, discard them: runi quarantine discard "
+                            + parent()
+                            + " --reason …");
+        }
+    }
+
+    /** Returns the replaced URIs. An output that an earlier replay has muted has the rows. */
+    private Map<String, String> outputs() {
+        RunOrigin origin = run.run().origin();
+        Map<String, String> written = replaced(origin == null ? Map.of() : origin.outputs());
+        for (String muted : route.muted()) {
+            String uri = ((Node.Sink) dag.node(muted)).uri();
+            DatasetUri.parse(uri)
+                    .map(it -> new DatasetUri(it.scheme(), DatasetUri.DISCARD))
+                    .ifPresent(it -> written.put(muted, it.toString()));
+        }
+        return written;
     }
 
     /**
@@ -308,13 +337,7 @@ public final class ReplayPlan {
      */
     RunRequest request(@Nullable Path rejections) {
         RunOrigin origin = run.run().origin();
-        Map<String, String> written = replaced(origin == null ? Map.of() : origin.outputs());
-        for (String muted : route.muted()) {
-            String uri = ((Node.Sink) dag.node(muted)).uri();
-            DatasetUri.parse(uri)
-                    .map(it -> new DatasetUri(it.scheme(), DatasetUri.DISCARD))
-                    .ifPresent(it -> written.put(muted, it.toString()));
-        }
+        Map<String, String> written = outputs();
         if (rejections != null) {
             // Earlier versions recognize an internal run by this output, even if it fails.
             String queue = new DatasetUri("json", rejections).toString();

@@ -4,6 +4,7 @@ import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetUri;
 import io.runink.api.dag.Node;
 import io.runink.api.origin.RowPosition;
+import io.runink.api.run.RunStatus;
 import io.runink.api.slice.RepairedColumn;
 import io.runink.api.slice.RepairedSources;
 import io.runink.api.slice.Repairs;
@@ -255,7 +256,9 @@ final class ReplayRepairs {
     RepairedSources all(Path workspace) {
         SortedMap<String, Repairs> all = new TreeMap<>();
         for (Node.Source source : dag.nodes(Node.Source.class).toList()) {
-            if (repaired(source)) {
+            if (feedsOnlyMutedSinks(source)) {
+                all.put(source.name(), Repairs.NOTHING);
+            } else if (repaired(source)) {
                 all.put(source.name(), repairs(source, workspace));
             } else if (!route.anew() && !route.whole().contains(source.name())) {
                 all.put(source.name(), Repairs.NOTHING);
@@ -268,6 +271,19 @@ final class ReplayRepairs {
             appending.forEach(it -> all.put(it, missing(it, sources)));
         }
         return new RepairedSources(all);
+    }
+
+    /**
+     * A rebuild would reject the rows of such a source again, although they may have been resolved.
+     * That of an unpublished run must check all rules, so it reads all sources.
+     */
+    private boolean feedsOnlyMutedSinks(Node.Source source) {
+        Set<String> sinks = now.sinks(List.of(source.name()), _ -> true);
+        return route.anew()
+                && run.run().status() == RunStatus.COMPLETED
+                && !rows.steps().containsKey(source.name())
+                && !sinks.isEmpty()
+                && route.muted().containsAll(sinks);
     }
 
     /**
