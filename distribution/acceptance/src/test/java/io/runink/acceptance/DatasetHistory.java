@@ -148,10 +148,8 @@ final class DatasetHistory implements GeneratedHistory {
         if (disruption == Disruption.NONE) {
             return event;
         }
-        if (disruption == Disruption.KILL) {
-            // Nothing says whether an interrupted task has had its effect.
-            oracle.excused.addAll(pipelines(ModelPipeline::isTask));
-        } else {
+        oracle.killed = disruption == Disruption.KILL;
+        if (!oracle.killed) {
             check(event);
         }
         if (disruption == Disruption.UPGRADE) {

@@ -33,6 +33,8 @@ final class DatasetOracle {
 
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(1);
 
+    private static final String AGENT_STOPPED = "RNK-AGENT-006";
+
     private static final Duration POLL = Duration.ofMillis(30);
 
     private record Run(String id, Job job, String trigger, boolean completed) {}
@@ -43,6 +45,9 @@ final class DatasetOracle {
 
     /** The pipelines that may fail or be refused until the next repair. */
     final Set<ModelPipeline> excused = new HashSet<>();
+
+    /** Whether the server was killed since the previous check, which fails its running runs. */
+    boolean killed;
 
     private final GeneratedProject project;
     private final ModelRows model;
@@ -121,6 +126,10 @@ final class DatasetOracle {
     String check() throws Exception {
         Snapshot next = settle();
         clock++;
+        if (killed) {
+            next.runs().stream().filter(it -> !it.completed()).forEach(this::excuseInterrupted);
+            killed = false;
+        }
         checkTriggers(next);
         next.runs().forEach(it -> checkRun(it, next));
         clock++;
@@ -148,6 +157,15 @@ final class DatasetOracle {
                 .map(it -> it.job() + " (" + it.trigger() + (it.completed() ? ")" : ", failed)"))
                 .toList()
                 .toString();
+    }
+
+    private void excuseInterrupted(Run run) {
+        if (herd.run("runs", "show", run.id(), "--json").out().contains(AGENT_STOPPED)) {
+            ModelPipeline deployment = run.job().pipeline().deployment();
+            project.pipelines.stream()
+                    .filter(it -> it.deployment().equals(deployment))
+                    .forEach(excused::add);
+        }
     }
 
     private Snapshot settle() {

@@ -27,10 +27,10 @@ final class HistoryServer implements AutoCloseable {
 
         /** Each starts a server or waits for one, so most histories have none. */
         static Disruption of(int seed) {
-            return switch (seed % 20) {
-                case 7 -> KILL;
+            return switch (seed % 40) {
+                case 7, 27 -> KILL;
                 case 17 -> RESTORE;
-                case 11 -> EXPIRY;
+                case 11, 31 -> EXPIRY;
                 case 15 -> hasEarlierRelease() ? UPGRADE : NONE;
                 default -> NONE;
             };
@@ -105,7 +105,7 @@ final class HistoryServer implements AutoCloseable {
     private void expire() throws IOException {
         List<Path> lineage =
                 filesIn("lineage").stream()
-                        .filter(it -> it.getFileName().toString().endsWith(".jsonl"))
+                        .filter(it -> it.getParent().endsWith("lineage") && Files.isRegularFile(it))
                         .toList();
         FileTime old = FileTime.from(Instant.now().minus(EXPIRED));
         for (Path file : Stream.concat(lineage.stream(), filesIn("dags").stream()).toList()) {
@@ -113,7 +113,7 @@ final class HistoryServer implements AutoCloseable {
         }
         // A changed limit is applied immediately.
         runi.run("config", "set", "retention", "lineage-days", "" + --lineageDays).exits(0);
-        Waits.await().until(() -> Files.notExists(lineage.getFirst()));
+        Waits.await().until(() -> lineage.stream().allMatch(Files::notExists));
     }
 
     /** Returns the entries below a directory of the home, each after its parent. */

@@ -8,6 +8,7 @@ import io.runink.api.dag.PartitionKey;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.deploy.Deployed;
 import io.runink.api.deploy.Deployment;
+import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.Partition;
 import io.runink.api.deploy.Triggers;
 import io.runink.api.error.RuninkException;
@@ -38,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,12 +62,49 @@ record DeployedJobs(
         for (String partition :
                 settled.partitions(deployed.deployment())
                         .orElseGet(() -> expected(runs, unfinished))) {
-            for (Deployment member : deployed.deployment().members()) {
-                jobs.addAll(
-                        jobs(member, partition, byPartition.getOrDefault(partition, List.of())));
+            List<RunGroup> own = byPartition.getOrDefault(partition, List.of());
+            if (!own.isEmpty() || !triggeredTooEarly(partition)) {
+                deployed.deployment()
+                        .members()
+                        .forEach(it -> jobs.addAll(jobs(it, partition, own)));
             }
         }
         return jobs;
+    }
+
+    /**
+     * Release 1.1.0 triggered the current partition for a change of any other, and refused its run
+     * if its input did not exist. It has no state until that is produced, like one that waits.
+     */
+    private boolean triggeredTooEarly(String partition) {
+        Deployment own = deployed.deployment();
+        PartitionKey key = PartitionKey.parse(partition).orElse(null);
+        if (key == null || own.trigger().datasets().isEmpty()) {
+            return false;
+        }
+        List<Moments.Decided> outcomes =
+                deployed.moments().latest().stream()
+                        .filter(it -> triggers.partitions().of(own, it).equals(Optional.of(key)))
+                        .toList();
+        return !outcomes.isEmpty()
+                && outcomes.stream()
+                        .allMatch(it ->
+                                it.reason() == Moments.Reason.REFUSED
+                                        && it.partition().isEmpty()
+                                        && !it.cause().isEmpty())
+                && footprints.datasets(context, own, herd).stream()
+                        .flatMap(it -> producers(it).missing(key))
+                        .anyMatch(it -> it.producer() != null);
+    }
+
+    private Producers producers(DeploymentDatasets reader) {
+        BarnImage image = context.platformBarn().image();
+        return new Producers(
+                reader,
+                state.deployments().values(),
+                it -> footprints.datasets(context, it, image.herds().get(it.herd())),
+                image,
+                triggers.partitions());
     }
 
     private List<String> expected(List<RunGroup> runs, List<RunDefinition> unfinished) {
@@ -116,20 +153,13 @@ record DeployedJobs(
         if (own.rules().partition() == Partition.NONE || !own.trigger().news()) {
             return Set.of();
         }
-        BarnImage image = context.platformBarn().image();
-        Function<Deployment, Optional<DeploymentDatasets>> datasets =
-                it -> footprints.datasets(context, it, image.herds().get(it.herd()));
-        return datasets.apply(own)
+        return footprints
+                .datasets(context, own, herd)
                 .map(it ->
                         new AvailablePartitions(
                                         deployed,
                                         it,
-                                        new Producers(
-                                                it,
-                                                state.deployments().values(),
-                                                datasets,
-                                                image,
-                                                triggers.partitions()),
+                                        producers(it),
                                         context.kernel().server(),
                                         ExpectedPartitions.PARTITIONS_MAX)
                                 .until(Instant.now()))
