@@ -11,7 +11,6 @@ import io.runink.api.flow.DatasetLabel;
 import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.scheme.Schemes;
 import io.runink.spi.connector.ColumnNames;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -171,12 +170,10 @@ public record ClaimedMask(
         if (layer.equals(record.replaced())) {
             return Rows.EARLIER_VERSION;
         }
-        boolean imported = layer.until().isBefore(records.since().orElse(Instant.MAX));
         boolean shared = record.id().name().startsWith(DatasetRecords.SHARED);
         if (form.isEmpty()
                 || shared
                 || records.duringImport(layer)
-                || (layer.residual() && imported)
                 || kept(records, record, layer)) {
             return Rows.UNTRACKED;
         }

@@ -71,14 +71,8 @@ public record Layer(
         return new Layer(content, others, scope, pipeline, node, inputs, from, until, residual);
     }
 
-    /**
-     * Returns it as a residual layer.
-     *
-     * @param recorded when the records begin. Only a layer that an earlier release has made
-     *     residual ends before that
-     */
-    Layer asResidual(String remaining, Instant recorded) {
-        Instant end = residual || until.isAfter(recorded) ? until : recorded;
-        return new Layer(remaining, periods, scope, pipeline, node, inputs, from, end, true);
+    /** Returns it as a residual layer. */
+    Layer asResidual(String remaining) {
+        return new Layer(remaining, periods, scope, pipeline, node, inputs, from, until, true);
     }
 }

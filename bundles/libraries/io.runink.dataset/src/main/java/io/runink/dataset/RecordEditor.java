@@ -189,19 +189,18 @@ public final class RecordEditor {
     private List<Layer> remaining(Layer layer, DatasetWrite write) {
         Layer untouched = layer.in(layer.periods().minus(write.periods()));
         Layer rewritten = layer.in(layer.periods().within(write.periods()));
-        Instant recorded = records.since().orElse(Instant.MIN);
         return switch (write.rewrite()) {
             case NONE -> List.of(layer);
             case KEYS ->
                     rereads(write, layer) && !layer.content().equals(write.content())
-                            ? List.of(untouched, rewritten.asResidual(layer.content(), recorded))
+                            ? List.of(untouched, rewritten.asResidual(layer.content()))
                             : List.of(layer);
             case ROWS -> {
                 Content rest =
                         records.content(layer.content()).without(records.content(write.content()));
                 yield rest.columns().isEmpty() && rest.kind() == Content.Kind.LISTED
                         ? List.of(untouched)
-                        : List.of(untouched, rewritten.asResidual(add(rest), recorded));
+                        : List.of(untouched, rewritten.asResidual(add(rest)));
             }
             case ALL -> List.of(untouched);
         };

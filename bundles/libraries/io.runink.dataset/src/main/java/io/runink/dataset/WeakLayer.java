@@ -1,7 +1,6 @@
 package io.runink.dataset;
 
 import io.runink.dataset.DatasetChange.Cause;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +39,7 @@ public record WeakLayer(
     /** Returns the layers of a record that are less protected than what a sink writes now. */
     public static List<WeakLayer> of(DatasetRecords records, DatasetRecord record, Content wanted) {
         List<WeakLayer> found = new ArrayList<>();
-        Instant since = records.since().orElse(Instant.MAX);
         for (Layer layer : record.layers()) {
-            // Nothing says whether a user of an earlier release has removed what a reread left.
-            if (layer.residual() && layer.until().isBefore(since)) {
-                continue;
-            }
             Content stored = records.content(layer.content());
             List<Content.Column> weaker =
                     stored.weakerThan(wanted).stream()

@@ -432,8 +432,8 @@ final class RecordEditorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KEYS, false", "NONE, true"})
-    void onlyTheRereadOfAnEarlierReleaseExcusesTheRowsThatItLeft(Rewrite earlier, boolean weak) {
+    @CsvSource({"ALL, false", "KEYS, true", "NONE, true"})
+    void theRowsThatAnEarlierReleaseLeftRemainWeak(Rewrite earlier, boolean weak) {
         complete(begin(TABLE, content("", "email"), "", "", Rewrite.NONE));
         complete(begin(TABLE, content("k", "email"), "", "", earlier));
         editor.start(now.plusMillis(1));
