@@ -443,7 +443,7 @@ final class DatasetHistory implements GeneratedHistory {
         }
         ModelPipeline writer = table.writer();
         // dbt would replace the table.
-        if (!table.isTable() || writer.kind == ModelPipeline.Kind.DBT) {
+        if (!table.isTable() || writer.kind == ModelPipeline.Kind.DBT || !wasWritten(table)) {
             return "";
         }
         store.breakTable(table);
@@ -451,6 +451,10 @@ final class DatasetHistory implements GeneratedHistory {
         return "break "
                 + table
                 + (writer.partitioning == null ? ", and " + operator.run(writer) : "");
+    }
+
+    private boolean wasWritten(ModelDataset dataset) {
+        return model.produced.stream().anyMatch(it -> it.dataset().equals(dataset));
     }
 
     /** Does what Runink recommends, until every dataset is current. */

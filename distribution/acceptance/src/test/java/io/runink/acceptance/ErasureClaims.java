@@ -29,14 +29,16 @@ final class ErasureClaims {
      * held or not searched, and only a legal hold permits a certificate.
      *
      * @param output the name of the table or directory; empty for other places
+     * @param writer its pipeline, which is reported instead if its lineage has expired
      */
-    void requireAdmitted(String place, String output, boolean held) {
+    void requireAdmitted(String place, String output, String writer, boolean held) {
         violations.require(
                 held || !plan.path("erased").asBoolean(),
                 Kind.FALSE_CERTIFICATE,
                 "the erasure was certified, but the person is in " + place);
         violations.require(
                 output.isEmpty()
+                        || plan.path("missing").toString().contains("/" + writer + "\"")
                         || listed.stream().anyMatch(it -> it.matches(".*\\b" + output + "\\b.*")),
                 Kind.FALSE_CERTIFICATE,
                 (plan.toString().contains(output)

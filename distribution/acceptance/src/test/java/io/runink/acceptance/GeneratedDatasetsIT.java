@@ -8,6 +8,7 @@ import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ final class GeneratedDatasetsIT {
                         : new PrivacyHistory(seed / 2, server.at(folder), sinks, violations)) {
             try {
                 history.play();
-            } catch (AssertionError | ConditionTimeoutException e) {
+            } catch (AssertionError | ConditionTimeoutException | SQLException e) {
                 violations.ignored = false;
                 violations.require(false, Kind.ERROR, e.toString());
             }

@@ -371,7 +371,7 @@ final class PrivacyHistory implements GeneratedHistory {
         ErasureClaims claims = new ErasureClaims(plan, violations);
         found.forEach((place, markers) -> {
             if (hasPerson(markers)) {
-                claims.requireAdmitted(place, output(place), held || isHeld(output(place)));
+                claims.requireAdmitted(place, output(place), "", held || isHeld(output(place)));
             }
         });
     }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -32,8 +33,14 @@ record ProjectPrivacy(
         ErasureClaims claims = new ErasureClaims(plan, violations);
         search().forEach((place, markers) -> {
             if (markers.contains(key)) {
+                Optional<ModelDataset> dataset = project.dataset(place);
                 claims.requireAdmitted(
-                        place, project.dataset(place).map(it -> it.name).orElse(""), false);
+                        place,
+                        dataset.map(it -> it.name).orElse(""),
+                        dataset.filter(it -> it.branch != null)
+                                .map(it -> it.writer().name)
+                                .orElse(""),
+                        false);
             }
         });
         return plan;

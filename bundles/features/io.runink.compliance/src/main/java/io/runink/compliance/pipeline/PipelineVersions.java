@@ -7,11 +7,14 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
+import io.runink.dataset.Content;
+import io.runink.dataset.DatasetRecords;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.run.ContinuousRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +67,9 @@ final class PipelineVersions {
     boolean add(RunRecord run, List<PipelineRun> earlier) {
         List<Object> version = PastRuns.version(run);
         List<DataFlow> own = remaining.getOrDefault(version, List.of());
+        if (last.stream().noneMatch(it -> samePipeline(it.run(), run)) && leftPersonalRows(run)) {
+            return false;
+        }
         List<DatasetName> outputs =
                 WrittenDatasets.of(run).stream().filter(this::mayExist).toList();
         boolean traced =
@@ -84,6 +90,26 @@ final class PipelineVersions {
             earlier.add(new PipelineRun(run, dag, flows));
         }
         return traced;
+    }
+
+    private static boolean samePipeline(RunRecord one, RunRecord other) {
+        return one.herd().equals(other.herd()) && one.scenario().equals(other.scenario());
+    }
+
+    /** The report of a task has no outputs, so only the records outlast its lineage. */
+    private boolean leftPersonalRows(RunRecord run) {
+        if (!WrittenDatasets.of(run).isEmpty()) {
+            return false;
+        }
+        DatasetRecords records = StoredDatasets.read(context);
+        return records.in(run.herd())
+                .filter(record ->
+                        record.layers().stream()
+                                .filter(it -> it.pipeline().equals(run.scenario()))
+                                .flatMap(it -> records.content(it.content()).columns().stream())
+                                .anyMatch(Content.Column::sensitive))
+                .flatMap(it -> DatasetName.of(it.uri()).stream())
+                .anyMatch(it -> mayExist(it) && !writtenSince(run, it));
     }
 
     /** Lineage has only the latest run that appended to a dataset; its DAG supplies the rest. */
