@@ -192,6 +192,12 @@ final class DatasetOracle {
         if (open.isPresent()) {
             String id = open.get().path("run").asText();
             JsonNode run = herd.run("runs", "show", id, "--wait", "90s", "--json").json();
+            // Events have removed, rejected or suppressed all rows of a partition.
+            if (run.path("status").asText().equals("held")
+                    && run.at("/report/rows/written").asLong(-1) == 0) {
+                herd.run("runs", "publish", id).exits(0);
+                return snapshot();
+            }
             assertThat(hasEnded(run))
                     .as("the end of %s: %s", run, hasEnded(run) ? "" : herd.run("why", id))
                     .isTrue();

@@ -32,7 +32,7 @@ final class ProjectStore implements AutoCloseable {
 
     private static final String UNDEFINED_TABLE = "42P01";
 
-    /** The table that its writers and readers cannot use, because a column has another name. */
+    /** The table that its writers and readers cannot use, because columns have other names. */
     @Nullable ModelDataset broken;
 
     private final ProjectFiles files;
@@ -137,9 +137,12 @@ final class ProjectStore implements AutoCloseable {
     void breakTable(@Nullable ModelDataset table) throws SQLException {
         if (broken != null) {
             execute(warehouse, "ALTER TABLE " + broken + " RENAME away TO amount");
+            execute(warehouse, "ALTER TABLE " + broken + " RENAME gone TO id");
         }
         if (table != null) {
             execute(warehouse, "ALTER TABLE " + table + " RENAME amount TO away");
+            // A reader with 'ref' may only warn of any other column.
+            execute(warehouse, "ALTER TABLE " + table + " RENAME id TO gone");
         }
         broken = table;
     }
@@ -211,7 +214,10 @@ final class ProjectStore implements AutoCloseable {
                                         ? "CASE WHEN valid_to IS NULL THEN '' ELSE '%s' END"
                                                 .formatted(CLOSED)
                                         : "''",
-                                table.equals(broken) ? columns.replace("amount", "away") : columns,
+                                table.equals(broken)
+                                        ? columns.replace("amount", "away")
+                                                .replaceFirst("^id", "gone")
+                                        : columns,
                                 table);
         List<String> rows = new ArrayList<>();
         try (Statement statement = warehouse.createStatement();
