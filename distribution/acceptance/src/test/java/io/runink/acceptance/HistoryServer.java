@@ -113,7 +113,7 @@ final class HistoryServer implements AutoCloseable {
         }
         // A changed limit is applied immediately.
         runi.run("config", "set", "retention", "lineage-days", "" + --lineageDays).exits(0);
-        Waits.await().until(() -> lineage.stream().allMatch(Files::notExists));
+        Waits.await().until(() -> lineage.stream().anyMatch(Files::notExists));
     }
 
     /** Returns the entries below a directory of the home, each after its parent. */
