@@ -44,63 +44,63 @@
     <runink.test.pace>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off</runink.test.pace>
 
     <!-- The framework and its services -->
-    <felix.framework.version>7.0.5</felix.framework.version>
-    <felix.scr.version>2.2.18</felix.scr.version>
-    <felix.configadmin.version>1.9.26</felix.configadmin.version>
+    <felix.framework.version>8.1.0</felix.framework.version>
+    <felix.scr.version>2.3.0</felix.scr.version>
+    <felix.configadmin.version>1.10.0</felix.configadmin.version>
     <felix.metatype.version>1.2.4</felix.metatype.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
     <felix.gogo.command.version>1.1.2</felix.gogo.command.version>
     <felix.gogo.jline.version>1.1.8</felix.gogo.jline.version>
-    <jline.version>3.30.16</jline.version>
+    <jline.version>3.30.17</jline.version>
     <osgi.core.version>8.0.0</osgi.core.version>
     <osgi.annotation.version>8.1.0</osgi.annotation.version>
     <osgi.component.version>1.5.1</osgi.component.version>
-    <bnd.annotation.version>7.2.3</bnd.annotation.version>
+    <bnd.annotation.version>7.5.0</bnd.annotation.version>
     <osgi.cm.version>1.6.1</osgi.cm.version>
     <osgi.metatype.annotations.version>1.4.1</osgi.metatype.annotations.version>
     <osgi.promise.version>1.3.0</osgi.promise.version>
     <osgi.function.version>1.2.0</osgi.function.version>
-    <pax.logging.version>2.3.2</pax.logging.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <pax.logging.version>2.3.5</pax.logging.version>
+    <slf4j.version>2.0.20</slf4j.version>
 
     <!-- Libraries, each with one owner bundle -->
-    <cel.version>0.14.0</cel.version>
-    <cucumber.expressions.version>18.0.1</cucumber.expressions.version>
-    <duckdb.version>1.5.6.0</duckdb.version>
-    <fastexcel.version>0.20.2</fastexcel.version>
-    <parquet.version>1.17.1</parquet.version>
-    <aircompressor.version>3.4</aircompressor.version>
-    <aalto.version>1.4.0</aalto.version>
+    <cel.version>0.15.0</cel.version>
+    <cucumber.expressions.version>20.2.0</cucumber.expressions.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <fastexcel.version>0.20.4</fastexcel.version>
+    <parquet.version>1.18.2</parquet.version>
+    <aircompressor.version>3.18</aircompressor.version>
+    <aalto.version>1.5.0</aalto.version>
     <commons.compress.version>1.28.0</commons.compress.version>
     <brotli.version>0.1.2</brotli.version>
-    <arrow.version>19.0.0</arrow.version>
+    <arrow.version>20.0.0</arrow.version>
     <flatbuffers.version>25.2.10</flatbuffers.version>
-    <jackson.version>2.21.0</jackson.version>
-    <jackson.annotations.version>2.21</jackson.annotations.version>
-    <aws.sdk.version>2.59.7</aws.sdk.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson.annotations.version>2.23</jackson.annotations.version>
+    <aws.sdk.version>2.61.10</aws.sdk.version>
     <avro.version>1.12.2</avro.version>
     <iceberg.version>1.12.0</iceberg.version>
     <kafka.version>4.4.0</kafka.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <pcollections.version>5.0.0</pcollections.version>
     <ratis.version>3.3.0</ratis.version>
-    <re2j.version>1.8</re2j.version>
-    <tink.version>1.20.0</tink.version>
-    <opentelemetry.proto.version>1.9.0-alpha</opentelemetry.proto.version>
-    <protobuf.util.version>4.33.2</protobuf.util.version>
-    <micrometer.version>1.16.0</micrometer.version>
-    <jetty.version>12.1.15</jetty.version>
+    <re2j.version>1.9</re2j.version>
+    <tink.version>1.24.0</tink.version>
+    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
+    <protobuf.util.version>4.37.1</protobuf.util.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jetty.version>12.1.16</jetty.version>
     <angus.version>2.0.5</angus.version>
-    <nimbus.oidc.version>11.39</nimbus.oidc.version>
-    <nimbus.jose.version>10.10</nimbus.jose.version>
+    <nimbus.oidc.version>11.39.1</nimbus.oidc.version>
+    <nimbus.jose.version>10.11.2</nimbus.jose.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
-    <jsch.version>2.28.8</jsch.version>
+    <jsch.version>2.28.10</jsch.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- Annotations for static analysis -->
     <jspecify.version>1.0.1</jspecify.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <!-- Used only for compiling and testing; clusters provide their own Spark. -->
     <spark.version>4.3.0</spark.version>
@@ -108,43 +108,43 @@
     <!-- Tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <json.schema.version>2.0.8</json.schema.version>
     <jazzer.version>0.30.0</jazzer.version>
     <mariadb.driver.version>4.0.0</mariadb.driver.version>
     <mysql.binlog.version>0.42.1</mysql.binlog.version>
-    <mysql.driver.version>9.4.0</mysql.driver.version>
+    <mysql.driver.version>26.10.0</mysql.driver.version>
     <mariadb.server.version>11.4.5</mariadb.server.version>
-    <postgres.server.version>17.11.0</postgres.server.version>
-    <sshd.version>2.20.1</sshd.version>
+    <postgres.server.version>17.12.0</postgres.server.version>
+    <sshd.version>2.21.0</sshd.version>
     <eddsa.version>0.3.0</eddsa.version>
-    <tomcat.version>11.0.24</tomcat.version>
-    <keycloak.version>26.7.3</keycloak.version>
-    <xz.version>1.12</xz.version>
-    <archunit.version>1.5.0</archunit.version>
+    <tomcat.version>11.0.30</tomcat.version>
+    <keycloak.version>26.8.4</keycloak.version>
+    <xz.version>1.13</xz.version>
+    <archunit.version>1.5.1</archunit.version>
     <pax.exam.version>4.14.0</pax.exam.version>
-    <pax.url.version>3.0.2</pax.url.version>
+    <pax.url.version>3.0.3</pax.url.version>
     <geronimo.atinject.version>1.2</geronimo.atinject.version>
     <junit4.version>4.13.2</junit4.version>
 
     <!-- Build plugins -->
-    <bnd.version>7.3.0</bnd.version>
-    <maven.compiler.version>3.14.1</maven.compiler.version>
-    <maven.jar.version>3.4.2</maven.jar.version>
-    <maven.surefire.version>3.6.1</maven.surefire.version>
-    <maven.enforcer.version>3.7.0</maven.enforcer.version>
-    <maven.toolchains.version>3.2.0</maven.toolchains.version>
-    <maven.dependency.version>3.9.0</maven.dependency.version>
-    <maven.resources.version>3.3.1</maven.resources.version>
-    <maven.clean.version>3.4.1</maven.clean.version>
-    <maven.install.version>3.1.4</maven.install.version>
-    <maven.assembly.version>3.7.1</maven.assembly.version>
-    <maven.source.version>3.3.1</maven.source.version>
+    <bnd.version>7.5.0</bnd.version>
+    <maven.compiler.version>3.16.0</maven.compiler.version>
+    <maven.jar.version>3.5.1</maven.jar.version>
+    <maven.surefire.version>3.7.0</maven.surefire.version>
+    <maven.enforcer.version>3.8.0</maven.enforcer.version>
+    <maven.toolchains.version>3.3.0</maven.toolchains.version>
+    <maven.dependency.version>3.11.0</maven.dependency.version>
+    <maven.resources.version>3.5.0</maven.resources.version>
+    <maven.clean.version>3.5.0</maven.clean.version>
+    <maven.install.version>3.2.0</maven.install.version>
+    <maven.assembly.version>3.8.0</maven.assembly.version>
+    <maven.source.version>3.5.0</maven.source.version>
     <maven.javadoc.version>3.12.0</maven.javadoc.version>
-    <cyclonedx.version>2.9.1</cyclonedx.version>
-    <jdeb.version>1.14</jdeb.version>
-    <exec.maven.version>3.5.1</exec.maven.version>
-    <spotless.version>3.11.0</spotless.version>
+    <cyclonedx.version>2.9.3</cyclonedx.version>
+    <jdeb.version>1.15</jdeb.version>
+    <exec.maven.version>3.8.1</exec.maven.version>
+    <spotless.version>3.12.0</spotless.version>
     <google.java.format.version>2.0.0</google.java.format.version>
 
     <!-- Flags of every JVM that loads Arrow, Felix or the native calls: kernel, slices, tests. -->
@@ -623,6 +623,9 @@ Import-Package: org.jspecify.annotations;resolution:=optional, *
             </goals>
             <configuration>
               <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
                 <banDuplicatePomDependencyVersions/>
                 <bannedDependencies>
                   <message>Logging goes through slf4j-api; a back end is the distribution's choice.</message>

@@ -32,7 +32,7 @@ jobs:
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends \
-            bzip2 ca-certificates curl gcc git libc6-dev maven procps python3 xz-utils
+            bzip2 ca-certificates curl gcc git libc6-dev procps python3 xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Ubuntu's AppArmor policy denies user namespaces to users other than root.
       - name: Allow sandboxes
@@ -44,9 +44,17 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # Debian's Maven is too old.
+      - name: Install Maven
+        env:
+          VERSION: 3.10.3
+        run: |
+          curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.tar.gz" |
+            tar -xz -C /opt
+          echo "/opt/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

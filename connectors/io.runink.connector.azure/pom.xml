@@ -9,8 +9,8 @@
   <artifactId>io.runink.connector.azure</artifactId>
   <name>Runink connector: Azure Blob Storage</name>
   <properties>
-    <azure.blob.version>12.35.0</azure.blob.version>
-    <azure.http.version>1.1.7</azure.http.version>
+    <azure.blob.version>12.37.3</azure.blob.version>
+    <azure.http.version>1.4.0</azure.http.version>
   </properties>
   <dependencies>
     <dependency>

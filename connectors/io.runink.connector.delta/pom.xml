@@ -9,7 +9,7 @@
   <artifactId>io.runink.connector.delta</artifactId>
   <name>Runink connector: Delta Lake</name>
   <properties>
-    <delta.version>4.4.1</delta.version>
+    <delta.version>4.5.0</delta.version>
     <!-- The version that Delta Kernel declares. -->
     <roaringbitmap.version>0.9.25</roaringbitmap.version>
   </properties>

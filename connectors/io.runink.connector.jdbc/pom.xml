@@ -10,7 +10,7 @@
   <name>Runink connector: databases with a JDBC driver</name>
   <properties>
     <druid.version>1.2.28</druid.version>
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <oracle.driver.version>23.26.4.0.0</oracle.driver.version>
     <sqlserver.driver.version>13.6.3.jre11</sqlserver.driver.version>
   </properties>

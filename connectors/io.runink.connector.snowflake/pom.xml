@@ -9,20 +9,20 @@
   <artifactId>io.runink.connector.snowflake</artifactId>
   <name>Runink connector: Snowflake (preview)</name>
   <properties>
-    <snowflake.driver.version>4.3.3</snowflake.driver.version>
+    <snowflake.driver.version>4.4.2</snowflake.driver.version>
     <snowflake.driver.jar>${project.build.directory}/driver/snowflake.jar</snowflake.driver.jar>
-    <snowflake.shade.version>3.6.1</snowflake.shade.version>
-    <!-- The versions that the driver declares. -->
+    <snowflake.shade.version>3.6.2</snowflake.shade.version>
+    <!-- The libraries that the driver requires. -->
     <snowflake.httpclient.version>4.5.14</snowflake.httpclient.version>
     <snowflake.httpcore.version>4.4.16</snowflake.httpcore.version>
-    <snowflake.jwt.version>10.6</snowflake.jwt.version>
-    <snowflake.json-smart.version>2.5.2</snowflake.json-smart.version>
-    <snowflake.commons-io.version>2.17.0</snowflake.commons-io.version>
-    <snowflake.commons-codec.version>1.17.0</snowflake.commons-codec.version>
-    <snowflake.guava.version>33.5.0-jre</snowflake.guava.version>
+    <snowflake.jwt.version>10.11.2</snowflake.jwt.version>
+    <snowflake.json-smart.version>2.6.1</snowflake.json-smart.version>
+    <snowflake.commons-io.version>2.22.0</snowflake.commons-io.version>
+    <snowflake.commons-codec.version>1.23.0</snowflake.commons-codec.version>
+    <snowflake.guava.version>33.8.0-jre</snowflake.guava.version>
     <snowflake.failureaccess.version>1.0.3</snowflake.failureaccess.version>
-    <snowflake.bouncycastle.version>1.85</snowflake.bouncycastle.version>
-    <snowflake.zstd.version>1.5.6-5</snowflake.zstd.version>
+    <snowflake.bouncycastle.version>1.87</snowflake.bouncycastle.version>
+    <snowflake.zstd.version>1.6.0-3</snowflake.zstd.version>
   </properties>
   <dependencies>
     <dependency>

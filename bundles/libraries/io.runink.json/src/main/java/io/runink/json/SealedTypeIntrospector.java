@@ -43,7 +43,13 @@ final class SealedTypeIntrospector extends JacksonAnnotationIntrospector {
         }
         return new StdTypeResolverBuilder(
                 JsonTypeInfo.Value.construct(
-                        JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, "type", null, false, true));
+                        JsonTypeInfo.Id.NAME,
+                        JsonTypeInfo.As.PROPERTY,
+                        "type",
+                        null,
+                        false,
+                        true,
+                        null));
     }
 
     @Override

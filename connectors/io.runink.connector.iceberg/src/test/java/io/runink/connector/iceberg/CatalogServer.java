@@ -61,7 +61,7 @@ public final class CatalogServer {
             server.setConnector(connector);
             Context root = server.addContext("", folder.toString());
             Tomcat.addServlet(root, "rest", new RESTCatalogServlet(new RESTCatalogAdapter(tables)));
-            root.addServletMappingDecoded("/*", "rest");
+            root.addServletMapping("/*", "rest");
             server.start();
             Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
         } catch (IOException e) {

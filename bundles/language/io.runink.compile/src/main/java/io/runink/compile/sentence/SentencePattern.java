@@ -94,7 +94,7 @@ final class SentencePattern {
         if (sentence.length() > LENGTH_MAX || DIGITS.matcher(sentence).find()) {
             return Optional.empty();
         }
-        List<Argument<?>> arguments = expression.match(sentence);
+        List<Argument<?>> arguments = expression.match(sentence).orElse(null);
         if (arguments == null) {
             return Optional.empty();
         }

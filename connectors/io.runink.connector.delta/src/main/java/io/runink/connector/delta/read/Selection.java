@@ -13,6 +13,7 @@ import io.delta.kernel.utils.CloseableIterator;
 import io.runink.api.error.RuninkException;
 import io.runink.connector.delta.table.DeltaError;
 import io.runink.connector.delta.table.DeltaTable;
+import io.runink.connector.delta.table.Snapshots;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SplitSource;
 import java.io.IOException;
@@ -38,7 +39,7 @@ record Selection(Snapshot snapshot, List<DataFile> files) {
 
     /** Identifies the version. The ID distinguishes a table from one that replaced it. */
     String position() {
-        return snapshot.getVersion() + " " + snapshot.getMetadata().getId();
+        return snapshot.getVersion() + " " + Snapshots.tableId(snapshot);
     }
 
     private static Snapshot version(DeltaTable table, SourceContext context) {
@@ -63,7 +64,7 @@ record Selection(Snapshot snapshot, List<DataFile> files) {
     private static long number(DeltaTable table, String position, Snapshot latest) {
         String[] parts = position.split(" ", 2);
         if (!parts[0].matches("[0-9]{1,18}")
-                || !position.equals(parts[0] + " " + latest.getMetadata().getId())
+                || !position.equals(parts[0] + " " + Snapshots.tableId(latest))
                 || Long.parseLong(parts[0]) > latest.getVersion()) {
             throw notAppended(
                     table.place() + " was replaced by another table after it was last read");

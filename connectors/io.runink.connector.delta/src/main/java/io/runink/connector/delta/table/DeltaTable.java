@@ -139,10 +139,10 @@ public final class DeltaTable implements Closeable {
                     ? unsupported(List.of("catalogManaged"))
                     : e;
         }
-        Set<String> unknown = new TreeSet<>(snapshot.getProtocol().getReaderFeatures());
+        Set<String> unknown = new TreeSet<>(Snapshots.protocol(snapshot).getReaderFeatures());
         unknown.removeAll(READABLE);
         // This writer feature also means that the log directory may lack the latest commits.
-        snapshot.getProtocol().getWriterFeatures().stream()
+        Snapshots.protocol(snapshot).getWriterFeatures().stream()
                 .filter(it -> it.startsWith("coordinatedCommits"))
                 .forEach(unknown::add);
         if (!unknown.isEmpty()) {

@@ -12,6 +12,7 @@ import io.delta.kernel.types.StringType;
 import io.delta.kernel.types.StructType;
 import io.runink.connector.delta.table.DeltaError;
 import io.runink.connector.delta.table.DeltaTable;
+import io.runink.connector.delta.table.Snapshots;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ record Layout(String id, StructType schema, List<String> partitions) {
 
     static Layout of(Snapshot snapshot) {
         return new Layout(
-                snapshot.getMetadata().getId(),
+                Snapshots.tableId(snapshot),
                 snapshot.getSchema(),
                 snapshot.getPartitionColumnNames());
     }

@@ -11,6 +11,7 @@ import io.delta.kernel.internal.actions.SetTransaction;
 import io.delta.kernel.internal.actions.SingleAction;
 import io.runink.connector.delta.table.DeltaError;
 import io.runink.connector.delta.table.DeltaTable;
+import io.runink.connector.delta.table.Snapshots;
 import io.runink.connector.delta.table.TableAccess;
 import io.runink.spi.connector.SinkCommitter;
 import io.runink.spi.connector.SinkContext;
@@ -112,7 +113,7 @@ public final class LogCommitter implements SinkCommitter {
     }
 
     private Optional<Long> recorded(Optional<Snapshot> snapshot, String application) {
-        return snapshot.flatMap(it -> it.getLatestTransactionVersion(table.engine(), application));
+        return snapshot.flatMap(it -> Snapshots.transaction(it, table.engine(), application));
     }
 
     private static Row identifier(String application, long version) {

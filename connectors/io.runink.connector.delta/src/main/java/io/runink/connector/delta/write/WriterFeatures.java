@@ -5,6 +5,7 @@ import io.delta.kernel.internal.util.ColumnMapping;
 import io.delta.kernel.internal.util.ColumnMapping.ColumnMappingMode;
 import io.runink.connector.delta.table.ColumnTypes;
 import io.runink.connector.delta.table.DeltaTable;
+import io.runink.connector.delta.table.Snapshots;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +48,7 @@ final class WriterFeatures {
 
     /** Fails with the names of all such features. Replacing rows is subject to more of them. */
     static void require(DeltaTable table, Snapshot snapshot, boolean replaces) {
-        Set<String> used = new TreeSet<>(snapshot.getProtocol().getWriterFeatures());
+        Set<String> used = new TreeSet<>(Snapshots.protocol(snapshot).getWriterFeatures());
         used.removeAll(KNOWN);
         Map<String, String> properties = snapshot.getTableProperties();
         if (properties.keySet().stream()

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.apache.parquet.format.PageHeader;
 import org.jspecify.annotations.Nullable;
+import shaded.parquet.org.apache.thrift.TConfiguration;
 import shaded.parquet.org.apache.thrift.TException;
 import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
 import shaded.parquet.org.apache.thrift.protocol.TProtocol;
-import shaded.parquet.org.apache.thrift.protocol.TProtocolUtil;
 import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 
 /**
@@ -39,11 +39,6 @@ final class MetadataReader {
      * Unknown fields are skipped recursively. The format's structures have fewer than ten levels.
      */
     private static final int SKIPPED_DEPTH_MAX = 64;
-
-    static {
-        // The setting is global, but this module has its own copy of Thrift.
-        TProtocolUtil.setMaxSkipDepth(SKIPPED_DEPTH_MAX);
-    }
 
     private final FileInput input;
     private final String uri;
@@ -123,8 +118,11 @@ final class MetadataReader {
     /** Returns a Thrift reader that limits strings and lists to {@code length}. */
     static TProtocol protocol(InputStream stream, int length) {
         try {
+            TConfiguration limits = new TConfiguration();
+            limits.setRecursionLimit(SKIPPED_DEPTH_MAX);
+            limits.setMaxMessageSize(Integer.MAX_VALUE);
             return new TCompactProtocol(
-                    new TIOStreamTransport(stream), length, Math.min(length, ELEMENTS_MAX));
+                    new TIOStreamTransport(limits, stream), length, Math.min(length, ELEMENTS_MAX));
         } catch (TException e) {
             throw new IllegalStateException(e);
         }
