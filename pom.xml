@@ -66,7 +66,7 @@
     <!-- Libraries, each with one owner bundle -->
     <cel.version>0.15.0</cel.version>
     <cucumber.expressions.version>20.2.0</cucumber.expressions.version>
-    <duckdb.version>2.0.1.0</duckdb.version>
+    <duckdb.version>1.5.6.0</duckdb.version>
     <fastexcel.version>0.20.4</fastexcel.version>
     <parquet.version>1.18.2</parquet.version>
     <aircompressor.version>3.18</aircompressor.version>

@@ -35,7 +35,7 @@
     <dependency>
       <groupId>org.duckdb</groupId>
       <artifactId>duckdb_jdbc</artifactId>
-      <version>2.0.1.0</version>
+      <version>1.5.6.0</version>
     </dependency>
   </dependencies>
 </project>

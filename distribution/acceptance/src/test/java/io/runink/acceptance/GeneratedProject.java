@@ -202,7 +202,9 @@ final class GeneratedProject {
 
     private void reader(Kind wanted) {
         List<ModelDataset> readable =
-                outputs().stream().filter(it -> it.storage != Storage.HISTORY).toList();
+                outputs().stream()
+                        .filter(it -> it.storage != Storage.HISTORY && !mixesMasks(it))
+                        .toList();
         List<ModelDataset> tables =
                 readable.stream().filter(it -> it.isTable() && it.partitioning == null).toList();
         boolean inDatabase = wanted != Kind.COPY && wanted != Kind.QUERY;
@@ -232,6 +234,13 @@ final class GeneratedProject {
         if (oneIn(5)) {
             output(branch, Storage.FILE);
         }
+    }
+
+    /** Runink cannot tell whose columns such a task has copied, so it confirms none of the masks. */
+    private static boolean mixesMasks(ModelDataset output) {
+        return output.writer().kind == Kind.TASK
+                && !output.isTotal()
+                && output.inputs().stream().map(it -> it.dataset().origin()).distinct().count() > 1;
     }
 
     private void trigger(ModelPipeline pipeline, List<Input> inputs) {

@@ -318,7 +318,15 @@ record ProjectFiles(
     private String task(Branch branch) {
         ModelPipeline pipeline = branch.pipeline();
         String common = "on=\"postgres://{warehouse}/\", idempotent=true";
+        String reads =
+                branch.inputs().stream()
+                        .map(it -> uri(it.dataset(), it.spelling(), ""))
+                        .collect(joining("\", \"", "reads=[\"", "\"]"));
         if (pipeline.kind == Kind.DBT) {
+            // Its first triggered run waits only for the inputs that it declares.
+            if (pipeline.trigger != null && branch.inputs().size() > 1) {
+                common += ", " + reads;
+            }
             return "@task(\"dbt\", \"%s/\", %s, runtime=\"dbt\", files=[\"adapter/\"], env=[\"PYTHONPATH=adapter\"])"
                     .formatted(pipeline, common);
         }
@@ -333,13 +341,11 @@ record ProjectFiles(
                                                 .map(it -> it.dataset().name)
                                                 .toList()),
                                 output.isTotal() ? "id,amount" : ModelRows.COLUMNS);
-        return "@task(\"sql\", query=\"%s\", %s, reads=[\"%s\"], writes=\"%s\")"
+        return "@task(\"sql\", query=\"%s\", %s, %s, writes=\"%s\")"
                 .formatted(
                         script,
                         common,
-                        branch.inputs().stream()
-                                .map(it -> uri(it.dataset(), it.spelling(), ""))
-                                .collect(joining("\", \"")),
+                        reads,
                         uri(output, spelling(output), ""));
     }
 

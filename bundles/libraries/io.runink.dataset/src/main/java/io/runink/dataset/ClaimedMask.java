@@ -54,6 +54,8 @@ public record ClaimedMask(
         LEFT_OVER,
         /** A refresh writes them again, or says why it cannot. */
         CURRENT,
+        /** Likewise, but a task may have copied them from any input with a column of that name. */
+        ASSUMED,
         /** No refresh is offered, because a user has kept them, or too little is known. */
         UNTRACKED,
         /** They are in the earlier versions of a table. */
@@ -177,7 +179,11 @@ public record ClaimedMask(
                 || kept(records, record, layer)) {
             return Rows.UNTRACKED;
         }
-        return layer.residual() ? Rows.LEFT_OVER : Rows.CURRENT;
+        if (layer.residual()) {
+            return Rows.LEFT_OVER;
+        }
+        boolean assumed = records.content(layer.content()).kind() == Content.Kind.ASSUMED;
+        return assumed ? Rows.ASSUMED : Rows.CURRENT;
     }
 
     /** An acceptance that has not removed a layer still ends all refreshes of it. */

@@ -99,6 +99,13 @@ final class ClaimedMaskTest {
     }
 
     private String verdict(String uri, String mask) {
+        ClaimedMask claim = claim(uri, mask);
+        return claim.confirmed()
+                ? "confirmed"
+                : claim.contradictions().isEmpty() ? "unknown" : "weaker";
+    }
+
+    private ClaimedMask claim(String uri, String mask) {
         Field email =
                 new Field("email", "email", DataType.of(DataType.Kind.STRING), true, null, null);
         Contract contract =
@@ -127,11 +134,7 @@ final class ClaimedMaskTest {
                         List.of(),
                         List.of(),
                         new TreeMap<>());
-        ClaimedMask claim =
-                ClaimedMask.of(dag, source, uri, editor.records(), Schemes.RELEASED).getFirst();
-        return claim.confirmed()
-                ? "confirmed"
-                : claim.contradictions().isEmpty() ? "unknown" : "weaker";
+        return ClaimedMask.of(dag, source, uri, editor.records(), Schemes.RELEASED).getFirst();
     }
 
     @ParameterizedTest
@@ -274,6 +277,17 @@ final class ClaimedMaskTest {
 
         readChanges(herd, "pseudonym");
         assertThat(verdict(TABLE)).isEqualTo("confirmed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LISTED, CURRENT", "ASSUMED, ASSUMED"})
+    void theRowsOfATaskNeedTheMaskInAllOfItsInputs(Content.Kind kind, ClaimedMask.Rows expected) {
+        Content both = content("email", "pseudonym clear");
+        write(TABLE, new Content(kind, both.columns(), List.of()), Periods.ALL, Rewrite.ALL);
+
+        assertThat(claim(TABLE, "pseudonym").contradictions())
+                .extracting(ClaimedMask.Contradiction::rows)
+                .containsExactly(expected);
     }
 
     private void readChanges(String herd, String mask) {

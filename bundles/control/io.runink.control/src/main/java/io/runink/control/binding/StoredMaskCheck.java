@@ -135,6 +135,10 @@ public record StoredMaskCheck(
             case CURRENT ->
                     "deploy or run %s with this mask, and run \"%s\";".formatted(writer, refresh)
                             + " if it appends, let it write to a new dataset";
+            case ASSUMED ->
+                    ("the task of %s may have copied the column from any of its inputs, so give it"
+                                    + " this mask in each of them, and run \"%s\"")
+                            .formatted(writer, refresh);
             case LEFT_OVER ->
                     "delete or mask the earlier versions and deleted keys that a refresh has left,"
                             + (own
