@@ -116,7 +116,7 @@ final class LeaderFaultIT {
         new Random(SEED)
                 .ints(ROUNDS, 0, possible.size())
                 .forEach(drawn -> faults.add(possible.get(drawn)));
-        return faults;
+        return List.copyOf(faults);
     }
 
     private void suffer(

@@ -106,6 +106,6 @@ public final class History {
                 next.add(reached);
             }
         }
-        return next;
+        return List.copyOf(next);
     }
 }

@@ -236,7 +236,9 @@ final class GeneratedProject {
         }
     }
 
-    /** Runink cannot tell whose columns such a task has copied, so it confirms none of the masks. */
+    /**
+     * Runink cannot tell whose columns such a task has copied, so it confirms none of the masks.
+     */
     private static boolean mixesMasks(ModelDataset output) {
         return output.writer().kind == Kind.TASK
                 && !output.isTotal()

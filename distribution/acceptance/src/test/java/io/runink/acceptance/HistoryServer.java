@@ -105,7 +105,8 @@ final class HistoryServer implements AutoCloseable {
     private void expire() throws IOException {
         List<Path> lineage =
                 filesIn("lineage").stream()
-                        .filter(it -> it.getParent().endsWith("lineage") && Files.isRegularFile(it))
+                        .filter(it -> it.endsWith("lineage/" + it.getFileName()))
+                        .filter(Files::isRegularFile)
                         .toList();
         FileTime old = FileTime.from(Instant.now().minus(EXPIRED));
         for (Path file : Stream.concat(lineage.stream(), filesIn("dags").stream()).toList()) {

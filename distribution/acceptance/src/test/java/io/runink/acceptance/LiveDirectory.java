@@ -28,7 +28,7 @@ final class LiveDirectory {
                 return List.of();
             }
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     /** Returns the regular files whose content matches. */

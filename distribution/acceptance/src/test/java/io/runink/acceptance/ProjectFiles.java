@@ -342,11 +342,7 @@ record ProjectFiles(
                                                 .toList()),
                                 output.isTotal() ? "id,amount" : ModelRows.COLUMNS);
         return "@task(\"sql\", query=\"%s\", %s, %s, writes=\"%s\")"
-                .formatted(
-                        script,
-                        common,
-                        reads,
-                        uri(output, spelling(output), ""));
+                .formatted(script, common, reads, uri(output, spelling(output), ""));
     }
 
     private static Map<String, String> dbt(ModelPipeline pipeline) {

@@ -30,18 +30,17 @@ final class ReplayBranchesIT {
               @source("csv://sales.csv", contract="Any", name="sales")
               @step("select", ["id", "amount"], contract="Positive", name="valid", from="sales")
               @sink("csv://out/log/", mode="append", name="log", from="valid")
-              %s
+              THIRD_SINK
               @source("csv://stock.csv", contract="Positive", name="stock")
               @sink("csv://out/stock.csv", name="latest", from="stock")
               @dlq("json://rejected/", mode="append")
             """;
 
     @TempDir Path folder;
-    private OperatedHerd herd;
 
     @Test
     void aRebuildDoesNotReadASourceWhoseOutputsItLeavesUnchanged() throws IOException {
-        replayBothBranches("");
+        OperatedHerd herd = replayBothBranches("");
 
         assertThat(herd.rejecting()).isEmpty();
         assertThat(herd.states()).isNotEmpty().doesNotContainValue("incomplete");
@@ -49,7 +48,8 @@ final class ReplayBranchesIT {
 
     @Test
     void aReplayThatWouldWriteNothingIsRefused() throws IOException {
-        replayBothBranches("@sink(\"csv://out/sales.csv\", name=\"copy\", from=\"sales\")");
+        OperatedHerd herd =
+                replayBothBranches("@sink(\"csv://out/sales.csv\", name=\"copy\", from=\"sales\")");
         String rebuild = herd.rejecting().getFirst();
 
         Runi.Result refused = herd.run("quarantine", "replay", rebuild, "--set", "amount = 1");
@@ -60,12 +60,12 @@ final class ReplayBranchesIT {
         assertThat(herd.rejecting()).isEmpty();
     }
 
-    private void replayBothBranches(String thirdSink) throws IOException {
+    private OperatedHerd replayBothBranches(String thirdSink) throws IOException {
         TestHerd created = TestHerd.in(folder).inThreads().apply();
         Runi runi = created.runi();
-        herd = new OperatedHerd(runi, created.name());
+        OperatedHerd herd = new OperatedHerd(runi, created.name());
         runi.write("Contracts.java", CONTRACTS);
-        runi.write("branches.dsl", SCENARIO.formatted(thirdSink));
+        runi.write("branches.dsl", SCENARIO.replace("THIRD_SINK", thirdSink));
         runi.write("sales.csv", "id,amount\n1,5\n2,-6\n");
         runi.write("stock.csv", "id,amount\n3,7\n4,-8\n");
         String run = created.complete("branches.dsl").path("run").asText();
@@ -82,5 +82,6 @@ final class ReplayBranchesIT {
         }
         assertThat(Files.readAllLines(runi.folder().resolve("out/stock.csv")))
                 .containsExactly("id,amount", "3,7", "4,8");
+        return herd;
     }
 }

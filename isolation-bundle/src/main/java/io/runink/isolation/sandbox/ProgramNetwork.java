@@ -138,6 +138,6 @@ public final class ProgramNetwork {
         List<String> chain = new ArrayList<>(List.of(PERL, "-e", LISTEN, "--", SENDMSG));
         chain.add(Integer.toString(taken.size()));
         chain.addAll(listeners);
-        return chain;
+        return List.copyOf(chain);
     }
 }

@@ -151,7 +151,7 @@ public sealed interface Node {
             }
             Map<String, List<String>> all = new TreeMap<>(options);
             all.put("format", List.of(FileEncoding.JSON.scheme()));
-            return all;
+            return Collections.unmodifiableMap(all);
         }
 
         @Override

@@ -316,7 +316,7 @@ public record Assignment(
         }
         SortedMap<String, Usage> shares = new TreeMap<>(Map.of(agent, Usage.NONE));
         plan.slices().forEach(it -> shares.merge(nodeOf(it), Usage.of(it), Usage::plus));
-        return shares;
+        return Collections.unmodifiableMap(shares);
     }
 
     private Assignment with(Consumer<Copy> change) {

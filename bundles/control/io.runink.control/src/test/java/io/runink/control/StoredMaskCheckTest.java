@@ -176,7 +176,7 @@ final class StoredMaskCheckTest {
                     """
                     NONE | false | if it appends
                     KEYS | false | --accept 'load'
-                    KEYS | true | again if it overwrites
+                    KEYS | true | --accept 'load'
                     """)
     void theRemedyDependsOnWhatARefreshCanDo(Rewrite rewrite, boolean imported, String remedy) {
         editor = imported ? new RecordEditor(BarnImage.EMPTY) : editor;

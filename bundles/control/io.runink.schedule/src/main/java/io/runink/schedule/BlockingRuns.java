@@ -87,7 +87,7 @@ final class BlockingRuns {
                         some.add(one);
                     }
                 }
-                return some;
+                return List.copyOf(some);
             }
             if (some.size() == Explanation.NAMED_MAX) {
                 break;

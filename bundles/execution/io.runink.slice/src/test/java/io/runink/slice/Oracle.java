@@ -148,7 +148,7 @@ final class Oracle {
         if (text != null) {
             OracleJson.read(text).ifPresent(it -> walk(path, 0, path.column(), it, all));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static void walk(

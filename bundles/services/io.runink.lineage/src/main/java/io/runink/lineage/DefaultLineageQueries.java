@@ -136,7 +136,7 @@ public final class DefaultLineageQueries implements LineageQueries {
                 caller.listener().warn(List.of(unknown));
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static List<LineageLink> links(Trace.@Nullable Found found) {

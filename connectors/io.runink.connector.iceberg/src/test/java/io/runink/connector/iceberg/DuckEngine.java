@@ -111,7 +111,7 @@ final class DuckEngine {
                 table.newScan().useSnapshot(snapshot.snapshotId()).planFiles()) {
             List<FileScanTask> files = new ArrayList<>();
             planned.forEach(files::add);
-            return files;
+            return List.copyOf(files);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -78,7 +78,8 @@ final class SnowflakeConnectorTest {
                 .contains("\"AUTHENTICATOR\":\"SNOWFLAKE_JWT\"", "DISABLE_OCSP_CHECKS")
                 .contains("\"CLIENT_TELEMETRY_ENABLED\":false", "\"ROWS_PER_RESULTSET\":0")
                 .contains("\"CLIENT_STAGE_ARRAY_BINDING_THRESHOLD\":0")
-                .doesNotContain("\"PLATFORM\"", Account.KEY.lines().toList().get(5));
+                .contains("\"PLATFORM\":[\"disabled\"]")
+                .doesNotContain(Account.KEY.lines().toList().get(5));
         assertThat(server.requests()).allMatch(it -> it.matches("(?s)/(session|queries).*"));
     }
 

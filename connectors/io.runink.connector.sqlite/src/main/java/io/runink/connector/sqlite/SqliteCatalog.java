@@ -36,7 +36,7 @@ final class SqliteCatalog {
                 tables.add(Map.of(Catalogue.NAME, name, Catalogue.KIND, kind(type, root, sql)));
             }
         }
-        return tables;
+        return List.copyOf(tables);
     }
 
     /** The rules are SQLite's for the affinity of a column, which values need not follow. */

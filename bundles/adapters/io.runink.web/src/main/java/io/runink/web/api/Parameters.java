@@ -7,6 +7,7 @@ import io.runink.web.operation.Operation;
 import io.runink.web.operation.Parameter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,7 @@ final class Parameters {
                     values.put(parameter.name(), List.of(json));
                 }
             }
-            return values;
+            return Collections.unmodifiableMap(values);
         } catch (IllegalArgumentException e) {
             throw WebError.BAD_REQUEST.exception(
                     "the body is not a JSON object of strings, numbers, booleans and lists of"

@@ -190,7 +190,7 @@ public record PolicyEnforcement(
         if (update.definition() != null) {
             all.add(new Operation(Action.HERD_WRITE, update.herd(), ""));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static Operation apply(ProjectUpdate update) {

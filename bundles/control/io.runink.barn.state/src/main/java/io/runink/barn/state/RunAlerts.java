@@ -212,7 +212,7 @@ final class RunAlerts {
         } else {
             alerts.addAll(new BackfillAlerts(records, image, now).ended(ended, queued, failure));
         }
-        return alerts;
+        return List.copyOf(alerts);
     }
 
     private static List<BarnRecord> completed(
@@ -264,7 +264,7 @@ final class RunAlerts {
                                     queued.run(), rows.read(), rows.written(), rows.quarantined());
             alerts.addAll(Alerts.raised(alert.apply(Kind.SUCCEEDED, text), image));
         }
-        return alerts;
+        return List.copyOf(alerts);
     }
 
     /** Returns the deployment's node, because a retry may have been assigned to another node. */

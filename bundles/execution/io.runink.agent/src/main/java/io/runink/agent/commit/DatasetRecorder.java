@@ -255,7 +255,7 @@ public final class DatasetRecorder {
                                                     + assignment.plan().herd()
                                                     + "'")));
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     private Optional<WeakLayer> remaining(Node.Sink sink, DatasetWrite write) {

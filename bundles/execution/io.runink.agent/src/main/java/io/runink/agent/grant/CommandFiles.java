@@ -74,7 +74,7 @@ final class CommandFiles {
                 }
                 files.unchanged(name, opened);
             }
-            return copies;
+            return List.copyOf(copies);
         } catch (IOException e) {
             copies.forEach(copy -> Posix.close(copy.descriptor()));
             throw AgentError.COMMAND_FILE.exception(

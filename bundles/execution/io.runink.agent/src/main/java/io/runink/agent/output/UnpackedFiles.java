@@ -82,7 +82,7 @@ public final class UnpackedFiles {
             // Harmless, like a file that cannot be removed: staged files are hidden.
             return List.of();
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static boolean cameOut(Path file, Path staged) {

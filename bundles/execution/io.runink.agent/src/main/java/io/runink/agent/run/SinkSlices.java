@@ -127,7 +127,7 @@ public final class SinkSlices implements SinkFinisher {
                     }
                     List<Problem> problems = new ArrayList<>(reason(slice, events));
                     problems.addAll(egress.problems());
-                    return problems;
+                    return List.copyOf(problems);
                 }
             }
         } catch (RuninkException e) {

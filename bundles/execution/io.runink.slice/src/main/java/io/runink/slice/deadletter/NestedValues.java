@@ -113,6 +113,6 @@ final class NestedValues {
                     }
                 };
         search.paths().read(json, 0, json.length, visitor, where);
-        return found;
+        return List.copyOf(found);
     }
 }

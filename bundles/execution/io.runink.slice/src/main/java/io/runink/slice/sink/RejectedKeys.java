@@ -17,6 +17,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class RejectedKeys implements Stage {
             // The record contains invalid UTF-8, so its key is uncertain.
             return Map.of();
         }
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     /** Returns the columns whose own values violate a rule. */

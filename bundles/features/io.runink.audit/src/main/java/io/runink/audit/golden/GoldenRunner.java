@@ -89,7 +89,7 @@ public record GoldenRunner(
                     "add @golden(\"golden/NAME\") to a scenario, put inputs in golden/NAME/in,"
                             + " and run this command with --update");
         }
-        return cases;
+        return List.copyOf(cases);
     }
 
     private static String text(InputFile file) {

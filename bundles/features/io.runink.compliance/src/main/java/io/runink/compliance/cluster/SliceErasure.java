@@ -62,7 +62,7 @@ public final class SliceErasure implements NodeResponder {
                 silent.add(node);
             }
         }
-        return silent;
+        return List.copyOf(silent);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ public final class RowRedactor {
             // A search reports such a file, so the erasure lists it as remaining.
             return Map.of();
         }
-        return edits;
+        return Collections.unmodifiableMap(edits);
     }
 
     private static JsonRow row(String line) {

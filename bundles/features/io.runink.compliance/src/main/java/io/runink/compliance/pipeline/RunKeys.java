@@ -89,7 +89,7 @@ public final class RunKeys {
                 }
             }
         }
-        return keys;
+        return List.copyOf(keys);
     }
 
     private Map<String, List<DatasetKey>> declared(List<PipelineRun> runs) {

@@ -175,7 +175,7 @@ public record DraftCompiler(ServiceContext context, DraftServices services, Draf
                 }
             }
         }
-        return dags;
+        return List.copyOf(dags);
     }
 
     /** The compiler confines all files to the workspace, except those of {@code @contract}. */

@@ -63,7 +63,7 @@ record GoldenInputs(
                                         added.stream().filter(read::contains).toList()));
                     });
         }
-        return changed;
+        return List.copyOf(changed);
     }
 
     private List<String> extend(Stream<String> candidates, String known, List<String> added) {

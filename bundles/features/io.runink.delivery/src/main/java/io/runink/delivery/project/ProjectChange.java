@@ -158,7 +158,7 @@ record ProjectChange(
             }
         }
         planning.admissions().get().admitEnvironment(context.caller(), herd, replaced);
-        return redirected;
+        return List.copyOf(redirected);
     }
 
     private boolean runsNow(Deployment deployment, Set<String> replaced) {

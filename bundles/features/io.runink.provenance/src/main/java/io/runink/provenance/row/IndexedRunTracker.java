@@ -82,7 +82,7 @@ public record IndexedRunTracker(
                 written.add(it.withMixed(mixed));
             }
         }
-        return written;
+        return List.copyOf(written);
     }
 
     private static List<TrackedRow> external(List<SourceRowOutcome.Place> places) {
@@ -164,7 +164,7 @@ public record IndexedRunTracker(
                                                     it.line()))
                                     .toList()));
         });
-        return written;
+        return List.copyOf(written);
     }
 
     /** Returns the files of an output that exist, changed or not. */

@@ -39,7 +39,7 @@ record OutputFile(Path path, String sha256, int part, long rows) {
                                 Path.of(file.target()), file.sha256(), parts.size() + 1, -1));
             }
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     /** Returns whether the file exists with the content that the run wrote. */

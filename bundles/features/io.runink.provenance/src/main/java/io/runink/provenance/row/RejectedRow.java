@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
             throws IOException {
         Map<RowOrigin, RejectedRow> found = new HashMap<>();
         if (!Files.isRegularFile(queue)) {
-            return found;
+            return Collections.unmodifiableMap(found);
         }
         try (Stream<String> lines = Files.lines(queue, StandardCharsets.UTF_8)) {
             lines.flatMap(it -> read(dag, it).stream())
@@ -87,7 +88,7 @@ record RejectedRow(DeadLetter letter, List<ViolatedRule> rules) {
             // The file is not UTF-8, so the run did not write it.
             return Map.of();
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /** Returns the position of the row in its source, given the ID of the Barn. */

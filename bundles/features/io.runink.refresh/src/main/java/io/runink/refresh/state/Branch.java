@@ -79,7 +79,7 @@ public final class Branch {
                 branches.add(
                         new Branch(
                                 job, outputs, key.inputs().among(whole.inputs()), key.history())));
-        return branches;
+        return List.copyOf(branches);
     }
 
     /**

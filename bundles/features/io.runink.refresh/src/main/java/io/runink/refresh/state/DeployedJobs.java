@@ -191,7 +191,7 @@ record DeployedJobs(
                                 .isPresent();
                 jobs.add(job);
             }
-            return jobs;
+            return List.copyOf(jobs);
         } catch (RuninkException e) {
             return List.of(invalid(member, partition, runs, e.problems().getFirst().text()));
         }

@@ -53,7 +53,7 @@ public final class ArgumentParser {
             read.add(new SourceText(text.get(), argument, item, 0));
             item += value instanceof Tag.Value.Text ? 1 : 0;
         }
-        return read;
+        return List.copyOf(read);
     }
 
     /**

@@ -76,6 +76,6 @@ public final class TopologicalOrder {
         }
         List<Integer> cycle = new ArrayList<>(walked.subList(seen[at], walked.size()));
         cycle.add(at);
-        return cycle;
+        return List.copyOf(cycle);
     }
 }

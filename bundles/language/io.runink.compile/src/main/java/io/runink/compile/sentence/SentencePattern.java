@@ -8,6 +8,7 @@ import io.cucumber.cucumberexpressions.ParameterTypeRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -107,7 +108,7 @@ final class SentencePattern {
                                     String.valueOf(argument.getValue()),
                                     argument.getGroup().getStart() + 1)
                             : new Part(
-                                    argument.getGroup().getValue(),
+                                    Objects.requireNonNullElse(argument.getGroup().getValue(), ""),
                                     argument.getGroup().getStart()));
         }
         return Optional.of(parts);

@@ -151,7 +151,7 @@ public final class QueryChecker {
             boolean usable = !folded.matches(NUMBERED) && taken.add(folded);
             tables.add(usable ? name : "input" + (tables.size() + 1));
         }
-        return tables;
+        return List.copyOf(tables);
     }
 
     private static boolean usesNames(

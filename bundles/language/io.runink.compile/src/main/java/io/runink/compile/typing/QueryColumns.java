@@ -109,7 +109,7 @@ final class QueryColumns {
                                     : Objects.requireNonNull(result.get(i).type());
             columns.add(new OutputColumn(name, type, origins, same));
         }
-        return columns;
+        return List.copyOf(columns);
     }
 
     /** Returns whether a column has the unchanged values of input columns of one type. */

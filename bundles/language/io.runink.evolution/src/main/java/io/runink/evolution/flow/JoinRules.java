@@ -44,7 +44,7 @@ final class JoinRules {
                 rules.add(rule);
             }
         }
-        return rules;
+        return List.copyOf(rules);
     }
 
     private static boolean holds(Rule rule, boolean gaps) {

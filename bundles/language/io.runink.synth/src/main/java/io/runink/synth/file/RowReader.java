@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class RowReader {
         } catch (IllegalArgumentException _) {
             return Map.of();
         }
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     private static String scalar(String json) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.runink.json.rows.JsonRow.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,7 @@ final class JsonRowTest {
                                             value.length(),
                                             StandardCharsets.UTF_8));
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     @Test

@@ -316,6 +316,6 @@ public record Window(List<String> placeholders, boolean named, boolean computed)
             }
             key = key.plus(1, zone);
         }
-        return found;
+        return List.copyOf(found);
     }
 }

@@ -144,6 +144,6 @@ final class PipelineParts {
                 }
             }
         }
-        return runs;
+        return List.copyOf(runs);
     }
 }

@@ -66,7 +66,7 @@ public final class EventParts {
             chunks(List.copyOf(checked))
                     .forEach(it -> parts.add(part(tree, new LinkedHashSet<>(it), List.of())));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private static byte[] part(Map<?, ?> event, Set<Map<?, ?>> inputs, List<Map<?, ?>> outputs) {

@@ -156,7 +156,7 @@ public final class EventFiles {
                     begin = i + 1;
                 }
             }
-            return events;
+            return List.copyOf(events);
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import io.runink.service.registry.ContractVersion;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.deploy.PersonalColumns;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +75,6 @@ record ExposingChanges(
             columns.put(field.name(), field);
             PersonalColumns.sourceColumns(contract, field).forEach(it -> columns.put(it, field));
         }
-        return columns;
+        return Collections.unmodifiableMap(columns);
     }
 }

@@ -46,7 +46,7 @@ public final class OwnOutputCheck {
                                 .filter(_ -> !(bound.node(node) instanceof Node.Source))
                                 .filter(it -> DatasetTriggers.fires(uri, it, schemes))
                                 .forEach(it -> warnings.add(own(it, node))));
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     private static Problem own(String awaited, String node) {

@@ -87,7 +87,7 @@ final class ColumnDigests {
         omitted.addAll(stored.fields().values());
         omitted.remove(digest(""));
         table.captured().keySet().forEach(it -> omitted.remove(digest(it)));
-        return omitted;
+        return Collections.unmodifiableSet(omitted);
     }
 
     private static List<String> keys(CapturedTable table) {

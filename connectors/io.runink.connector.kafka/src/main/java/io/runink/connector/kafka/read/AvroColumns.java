@@ -32,7 +32,7 @@ final class AvroColumns {
     static List<Map<String, String>> of(Schema schema) {
         List<Map<String, String>> columns = new ArrayList<>();
         if (schema.getType() != Schema.Type.RECORD) {
-            return columns;
+            return List.copyOf(columns);
         }
         for (Schema.Field field : schema.getFields()) {
             Schema type = present(field.schema());
@@ -59,7 +59,7 @@ final class AvroColumns {
             }
             columns.add(row);
         }
-        return columns;
+        return List.copyOf(columns);
     }
 
     /** Returns the columns of a preview, which may be nested. */

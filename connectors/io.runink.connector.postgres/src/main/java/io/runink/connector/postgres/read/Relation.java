@@ -103,7 +103,7 @@ record Relation(String sql, boolean lockable, List<Heap> heaps, boolean table, b
             }
             heaps.add(new Heap(Sql.name(it.get(0), it.get(1)), Long.parseLong(it.get(3))));
         }
-        return heaps;
+        return List.copyOf(heaps);
     }
 
     /** Returns whether row-level security applies to it or, for a view, to one of its tables. */
@@ -136,6 +136,6 @@ record Relation(String sql, boolean lockable, List<Heap> heaps, boolean table, b
             }
             before += heap.blocks();
         }
-        return splits;
+        return List.copyOf(splits);
     }
 }

@@ -122,7 +122,7 @@ public record ObjectCommitter(S3Client client, Target target) implements SinkCom
             String next = page.text("NextPartNumberMarker");
             if (!page.text("IsTruncated").equals("true")
                     || next.equals(query.put("part-number-marker", next))) {
-                return parts;
+                return List.copyOf(parts);
             }
         }
     }

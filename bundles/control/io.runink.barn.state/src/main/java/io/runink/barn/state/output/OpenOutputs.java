@@ -87,6 +87,6 @@ public final class OpenOutputs {
                 around.add(storage);
             }
         }
-        return around;
+        return Collections.unmodifiableSet(around);
     }
 }

@@ -148,7 +148,7 @@ public final class TaskRules {
         if (it.choice() == Choice.APPROVE) {
             List<BarnRecord> records = new ArrayList<>(woken(run.run(), it.now(), image));
             records.addFirst(new BarnRecord.TaskPut(known.decided(Phase.CONFIRMED, it.who())));
-            return records;
+            return List.copyOf(records);
         }
         return List.of(
                 failure(

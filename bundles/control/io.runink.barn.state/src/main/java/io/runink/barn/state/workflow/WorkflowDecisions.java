@@ -127,7 +127,7 @@ public record WorkflowDecisions(
                 Workflow next = WorkflowRules.retried(earlier).inBackfill(backfill.id());
                 records.add(new BarnRecord.WorkflowPut(WorkflowRules.settled(next, now)));
             }
-            return records;
+            return List.copyOf(records);
         } catch (RuninkException e) {
             return List.of(
                     new BarnRecord.BackfillMoved(
@@ -173,7 +173,7 @@ public record WorkflowDecisions(
         records.add(
                 WorkflowProgress.moved(
                         workflow, WorkflowRules.settled(workflow.with(changed, null), now)));
-        return records;
+        return List.copyOf(records);
     }
 
     /** A run that is held or committed cannot be canceled, so the workflow waits for its end. */
@@ -198,7 +198,7 @@ public record WorkflowDecisions(
                 .filter(it -> it.status() == RunStatus.PENDING || it.status() == RunStatus.RUNNING)
                 .forEach(it ->
                         records.addAll(others.apply(new BarnCommand.CancelRun(it.run(), who))));
-        return records;
+        return List.copyOf(records);
     }
 
     private List<BarnRecord> retry(Workflow workflow, List<String> from) {

@@ -69,16 +69,18 @@ record KeyWord(Kind kind, Lane lane, Lane lengths, long inverted) {
     /** Returns the word of a row, which for a string starts at the given byte. */
     long get(int row, int offset) {
         long value = lane.get(row);
-        if (kind == Kind.STRING) {
-            value =
-                    string(row, (int) value + offset, (int) lengths.get(row) - offset)
-                            ^ Long.MIN_VALUE;
-        } else if (kind == Kind.FLOAT) {
-            value = KeyEncoder.ordered(Float.intBitsToFloat((int) value)) ^ Long.MIN_VALUE;
-        } else if (kind == Kind.DOUBLE) {
-            value = KeyEncoder.ordered(Double.longBitsToDouble(value)) ^ Long.MIN_VALUE;
-        }
-        return value ^ inverted;
+        long word =
+                switch (kind) {
+                    case STRING ->
+                            string(row, (int) value + offset, (int) lengths.get(row) - offset)
+                                    ^ Long.MIN_VALUE;
+                    case FLOAT ->
+                            KeyEncoder.ordered(Float.intBitsToFloat((int) value)) ^ Long.MIN_VALUE;
+                    case DOUBLE ->
+                            KeyEncoder.ordered(Double.longBitsToDouble(value)) ^ Long.MIN_VALUE;
+                    default -> value;
+                };
+        return word ^ inverted;
     }
 
     private long string(int row, int start, int length) {
