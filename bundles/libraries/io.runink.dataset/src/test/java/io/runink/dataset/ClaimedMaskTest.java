@@ -285,7 +285,7 @@ final class ClaimedMaskTest {
         Content both = content("email", "pseudonym clear");
         write(TABLE, new Content(kind, both.columns(), List.of()), Periods.ALL, Rewrite.ALL);
 
-        assertThat(claim(TABLE, "pseudonym").contradictions())
+        assertThat(claim(TABLE, "pseudonym, key people").contradictions())
                 .extracting(ClaimedMask.Contradiction::rows)
                 .containsExactly(expected);
     }

@@ -133,7 +133,7 @@ public final class DeltaTable implements Closeable {
         Snapshot snapshot;
         try {
             snapshot = builder.build(engine);
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) {
             // Kernel has no exception type for a table whose latest commits are in a catalog.
             throw String.valueOf(e.getMessage()).contains("catalogManaged")
                     ? unsupported(List.of("catalogManaged"))
