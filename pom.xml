@@ -119,7 +119,7 @@
     <sshd.version>2.21.0</sshd.version>
     <eddsa.version>0.3.0</eddsa.version>
     <tomcat.version>11.0.30</tomcat.version>
-    <keycloak.version>26.8.4</keycloak.version>
+    <keycloak.version>26.7.3</keycloak.version>
     <xz.version>1.13</xz.version>
     <archunit.version>1.5.1</archunit.version>
     <pax.exam.version>4.14.0</pax.exam.version>
