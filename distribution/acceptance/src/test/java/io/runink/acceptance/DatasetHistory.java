@@ -460,7 +460,6 @@ final class DatasetHistory implements GeneratedHistory {
     /** Does what Runink recommends, until every dataset is current. */
     private void repair() throws Exception {
         store.breakTable(null);
-        hasFailed |= !oracle.excused.isEmpty();
         correctLostRows();
         for (int round = 0; round < REPAIRS_MAX && !notCurrent().isEmpty(); round++) {
             Runi.Result refresh = herd.run("refresh");
@@ -472,6 +471,7 @@ final class DatasetHistory implements GeneratedHistory {
             }
         }
         violations.require(notCurrent().isEmpty(), Kind.NO_REMEDY, notCurrent().toString());
+        hasFailed |= !oracle.excused.isEmpty();
         oracle.excused.clear();
     }
 

@@ -195,7 +195,7 @@ final class DatasetOracle {
             // Events have removed, rejected or suppressed all rows of a partition.
             if (run.path("status").asText().equals("held")
                     && run.at("/report/rows/written").asLong(-1) == 0) {
-                herd.run("runs", "publish", id).exits(0);
+                publish(run(run));
                 return snapshot();
             }
             assertThat(hasEnded(run))
@@ -219,6 +219,16 @@ final class DatasetOracle {
                         .map(this::run)
                         .toList();
         return Optional.of(new Snapshot(added.reversed(), byPart(states), rows));
+    }
+
+    /** A run cannot be published after a later partition has written its table. */
+    private void publish(Run held) {
+        Runi.Result result = herd.run("runs", "publish", held.id());
+        if (result.err().contains("runi runs discard " + held.id())) {
+            excused.add(held.job().pipeline());
+            result = herd.run("runs", "discard", held.id());
+        }
+        result.exits(0);
     }
 
     private static boolean hasEnded(JsonNode run) {

@@ -29,6 +29,10 @@ final class HeldRuns {
 
     private static final long TURN_MILLIS = 200;
 
+    private static final String RETRY =
+            "fix the cause (a server retries until it succeeds, and without a server the next"
+                    + " command retries)";
+
     /** 10 s in total, since a user is waiting; enough for another node to publish many files. */
     private static final int TURNS_MAX = 50;
 
@@ -144,8 +148,12 @@ final class HeldRuns {
                                 ? "' is committed, but its outputs could not be published"
                                 : "' is discarded, but its staged files could not be removed")
                         + reason(outstanding),
-                "fix the cause; a server retries until it succeeds, and without a server the next"
-                        + " command retries");
+                publish ? retryOrDiscard(run) : RETRY);
+    }
+
+    /** No retry can publish a run whose table a later one has written. */
+    private static String retryOrDiscard(String run) {
+        return RETRY + ", or discard the run with 'runi runs discard " + run + "'";
     }
 
     /** Fails if the run is committed but the agent could not publish its outputs. */
@@ -160,11 +168,7 @@ final class HeldRuns {
                             + run
                             + "' is committed, but its outputs could not be published"
                             + reason(outstanding),
-                    "fix the cause (a server retries until it succeeds, and without a server the"
-                            + " next command retries), or discard the run with 'runi runs"
-                            + " discard "
-                            + run
-                            + "'");
+                    retryOrDiscard(run));
         }
     }
 

@@ -67,9 +67,6 @@ final class PipelineVersions {
     boolean add(RunRecord run, List<PipelineRun> earlier) {
         List<Object> version = PastRuns.version(run);
         List<DataFlow> own = remaining.getOrDefault(version, List.of());
-        if (last.stream().noneMatch(it -> samePipeline(it.run(), run)) && leftPersonalRows(run)) {
-            return false;
-        }
         List<DatasetName> outputs =
                 WrittenDatasets.of(run).stream().filter(this::mayExist).toList();
         boolean traced =
@@ -96,9 +93,12 @@ final class PipelineVersions {
         return one.herd().equals(other.herd()) && one.scenario().equals(other.scenario());
     }
 
-    /** The report of a task has no outputs, so only the records outlast its lineage. */
-    private boolean leftPersonalRows(RunRecord run) {
-        if (!WrittenDatasets.of(run).isEmpty()) {
+    /**
+     * Returns whether a pipeline without lineage may have left personal data. The report of a task
+     * has no outputs, so only the records show that.
+     */
+    boolean leftUntracedRows(RunRecord run) {
+        if (last.stream().anyMatch(it -> samePipeline(it.run(), run))) {
             return false;
         }
         DatasetRecords records = StoredDatasets.read(context);

@@ -121,6 +121,13 @@ public record VisiblePipelines(
                 missing.add(run.herd() + "/" + run.scenario());
             }
         }
+        Set<List<Object>> checked =
+                versions.stream()
+                        .map(PastRuns::version)
+                        .collect(Collectors.toCollection(HashSet::new));
+        completed.stream()
+                .filter(it -> checked.add(PastRuns.version(it)) && others.leftUntracedRows(it))
+                .forEach(it -> missing.add(it.herd() + "/" + it.scenario()));
         List<OtherSource> sources = OtherSource.of(context, list, versions);
         RunKeys keys = new RunKeys(context, list, earlier, sources);
         return new VisiblePipelines(
