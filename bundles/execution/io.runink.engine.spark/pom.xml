@@ -9,6 +9,11 @@
   </parent>
   <artifactId>io.runink.engine.spark</artifactId>
   <name>Runink engine: Apache Spark</name>
+  <properties>
+    <!-- The versions that Spark includes. Its Scala module accepts no other minor version. -->
+    <jackson.version>2.21.2</jackson.version>
+    <jackson.annotations.version>2.21</jackson.annotations.version>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.runink</groupId>
