@@ -27,7 +27,7 @@ final class DatasetCatalogIT extends ItemPipelines {
                   @sink(%s"upsert", from="masked-b", name="table")
                   @dlq("json://rejected/{day}.json")
                 """
-                        .formatted(mask, TARGET));
+                        .formatted(mask, TARGET.replace("k.target", "k.listed")));
     }
 
     private String show(String name) {
@@ -36,7 +36,9 @@ final class DatasetCatalogIT extends ItemPipelines {
 
     @Test
     void everyReportDescribesTheSameRealDatasets() throws Exception {
-        database.execute("ALTER TABLE k.target ADD email text");
+        // The records of other herds describe the table that the other classes share.
+        database.execute(
+                "ALTER TABLE k.target RENAME TO listed", "ALTER TABLE k.listed ADD email text");
         runi.given("a pepper that is long enough for a key")
                 .run("secrets", "put", "pepper")
                 .exits(0);
@@ -57,7 +59,7 @@ final class DatasetCatalogIT extends ItemPipelines {
                         "--partition",
                         "day")
                 .exits(0);
-        assertThat(show("k.target"))
+        assertThat(show("k.listed"))
                 .contains("no rows yet")
                 .containsPattern("write +Load +table +- +load");
 
@@ -80,7 +82,7 @@ final class DatasetCatalogIT extends ItemPipelines {
                         "pseudonym (secret 'pepper') in rows of 2026-01-02",
                         "partial in older rows of 2026-01-01")
                 .containsPattern("replay +2026-01-01");
-        assertThat(show("postgres://{db}/k.target"))
+        assertThat(show("postgres://{db}/k.listed"))
                 .containsPattern("id +.*subject key")
                 .contains(run);
         assertThat(show("in-b.csv"))
@@ -90,7 +92,7 @@ final class DatasetCatalogIT extends ItemPipelines {
         JsonNode listed = herd.json("datasets", "list").path("datasets");
         assertThat(listed)
                 .map(it -> it.path("uri").asText().replaceFirst(".*/", ""))
-                .containsExactly("*.csv", "in-a.csv", "in-b.csv", "*.json", "postgres.k.target");
+                .containsExactly("*.csv", "in-a.csv", "in-b.csv", "*.json", "postgres.k.listed");
 
         assertThat(runi.home().resolve("lineage/" + audit + ".jsonl"))
                 .content()
