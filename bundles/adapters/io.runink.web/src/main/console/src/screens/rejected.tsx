@@ -182,7 +182,7 @@ function Whole(props: RowProps) {
   return (
     <>
       {row.violations.map((it, i) => {
-        const change = origin?.rules?.find(({ rule, field }) => rule === it.rule && field === (it.field))?.change;
+        const change = origin?.rules?.find(({ rule, field }) => rule === it.rule && field === it.field)?.change;
         return <p key={i}><span class="code">{plain(it.rule)}</span>: {it.actual == null ? "missing" : <>got <span class="code">{cell(it.actual)}</span></>}. It would pass with {plain(change ?? `${it.field || "a row"}: ${it.expected}`)}.</p>;
       })}
       {unread && <pre class="log">{cell(values(row)["raw"])}</pre>}
