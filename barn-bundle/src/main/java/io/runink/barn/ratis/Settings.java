@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.rpc.SupportedRpcType;
@@ -68,6 +69,18 @@ public final class Settings {
                         elections("600ms", "1200ms", "300ms", "600ms"))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /**
+     * Returns the options of the client for requests to handlers. Ratis would end each request
+     * after three seconds, whereas an erasure waits up to two minutes for a node.
+     */
+    public static List<Option> questions() {
+        return List.of(
+                time(
+                        "raft.client.rpc.request.timeout",
+                        "180s",
+                        RaftClientConfigKeys.Rpc::requestTimeout));
     }
 
     private static Option commitsInLog(boolean enabled) {

@@ -28,7 +28,8 @@ public interface NodeLink {
     }
 
     /**
-     * Sends a request to a node, which may be this one.
+     * Sends a request to a node, which may be this one. A handler on another node may work for
+     * three minutes, but a node that stops or becomes unreachable is detected within three seconds.
      *
      * @param topic the topic of a {@link NodeResponder} on that node
      * @return the response; fails if the node does not exist, does not respond, or reports an error
