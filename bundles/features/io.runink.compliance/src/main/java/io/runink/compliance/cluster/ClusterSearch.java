@@ -22,9 +22,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Extends the search for a person to the other nodes of a cluster, or reports where it cannot. */
 public final class ClusterSearch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterSearch.class);
 
     /** A node reads all of its rejected rows before it responds. */
     private static final long RESPONSE_SECONDS_MAX = 60;
@@ -215,6 +219,7 @@ public final class ClusterSearch {
                             .get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
             return Optional.of(Json.read(response, Response.class));
         } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
+            LOG.warn("node '{}' did not respond to a search for a person: {}", node, e.toString());
             skip(node, "it did not respond, and may have rejected rows; start or upgrade it");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

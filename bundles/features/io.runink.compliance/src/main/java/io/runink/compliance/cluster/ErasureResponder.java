@@ -7,6 +7,7 @@ import io.runink.json.Json;
 import io.runink.support.home.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,12 @@ public final class ErasureResponder implements NodeResponder {
         String oldest = "";
         if (request.list()) {
             for (String run : runs(FileKind.QUARANTINE.in(home))) {
-                queues.put(run, RowRedactor.scan(stored(run + ENDING), _ -> {}).orElse(List.of()));
+                try {
+                    queues.put(
+                            run, RowRedactor.scan(stored(run + ENDING), _ -> {}).orElse(List.of()));
+                } catch (NoSuchFileException _) {
+                    // Retention or replication has deleted it since it was listed.
+                }
             }
             oldest = runs(FileKind.LINEAGE.in(home)).stream().findFirst().orElse("");
         }
