@@ -8,7 +8,9 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
 import io.runink.dataset.Content;
+import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
+import io.runink.dataset.Layer;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunFilter;
@@ -18,7 +20,9 @@ import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.run.ContinuousRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +42,9 @@ final class PipelineVersions {
     /** For each version, the flows that no later run has replaced. */
     private final Map<List<Object>, List<DataFlow>> remaining = new HashMap<>();
 
+    /** For each pipeline, the start of its first run that still has lineage. */
+    private final Map<List<String>, Instant> tracedSince = new HashMap<>();
+
     PipelineVersions(
             ServiceContext context,
             Supplier<LineageIndex> index,
@@ -54,8 +61,10 @@ final class PipelineVersions {
                 remaining
                         .computeIfAbsent(PastRuns.version(run), _ -> new ArrayList<>())
                         .addAll(byRun.getOrDefault(run.run(), List.of()));
+                addTraced(run);
             }
         }
+        last.forEach(it -> addTraced(it.run()));
     }
 
     /**
@@ -71,7 +80,7 @@ final class PipelineVersions {
                 WrittenDatasets.of(run).stream().filter(this::mayExist).toList();
         boolean traced =
                 own.stream().anyMatch(it -> describes(it, run))
-                        || outputs.stream().allMatch(it -> writtenSince(run, it));
+                        || outputs.stream().allMatch(it -> writtenSince(run.started(), it));
         List<DataFlow> flows =
                 new ArrayList<>(own.stream().filter(it -> mayExist(it.to())).toList());
         if ((outputs.isEmpty() && flows.isEmpty())
@@ -89,27 +98,46 @@ final class PipelineVersions {
         return traced;
     }
 
-    private static boolean samePipeline(RunRecord one, RunRecord other) {
-        return one.herd().equals(other.herd()) && one.scenario().equals(other.scenario());
+    private static List<String> pipeline(RunRecord run) {
+        return List.of(run.herd(), run.scenario());
+    }
+
+    private void addTraced(RunRecord run) {
+        tracedSince.merge(pipeline(run), run.started(), (a, b) -> a.isBefore(b) ? a : b);
     }
 
     /**
-     * Returns whether a pipeline without lineage may have left personal data. The report of a task
-     * has no outputs, so only the records show that.
+     * Returns the runs whose pipelines may have left personal data in a dataset that none of their
+     * runs with lineage has written. The report of a task has no outputs, so only the records show
+     * that.
      */
-    boolean leftUntracedRows(RunRecord run) {
-        if (last.stream().anyMatch(it -> samePipeline(it.run(), run))) {
-            return false;
+    List<RunRecord> withUntracedRows(List<RunRecord> runs) {
+        if (runs.isEmpty()) {
+            return List.of();
         }
         DatasetRecords records = StoredDatasets.read(context);
-        return records.in(run.herd())
-                .filter(record ->
-                        record.layers().stream()
-                                .filter(it -> it.pipeline().equals(run.scenario()))
-                                .flatMap(it -> records.content(it.content()).columns().stream())
-                                .anyMatch(Content.Column::sensitive))
-                .flatMap(it -> DatasetName.of(it.uri()).stream())
-                .anyMatch(it -> mayExist(it) && !writtenSince(run, it));
+        Set<List<String>> checked = new HashSet<>();
+        return runs.stream()
+                .filter(run -> checked.add(pipeline(run)))
+                .filter(run -> records.in(run.herd()).anyMatch(it -> isUntraced(it, run, records)))
+                .toList();
+    }
+
+    private boolean isUntraced(DatasetRecord record, RunRecord run, DatasetRecords records) {
+        List<Layer> layers =
+                record.layers().stream()
+                        .filter(it -> it.pipeline().equals(run.scenario()))
+                        .toList();
+        if (layers.stream()
+                .flatMap(it -> records.content(it.content()).columns().stream())
+                .noneMatch(Content.Column::sensitive)) {
+            return false;
+        }
+        Instant written = Collections.max(layers.stream().map(Layer::until).toList());
+        return written.isBefore(tracedSince.getOrDefault(pipeline(run), Instant.MAX))
+                && DatasetName.of(record.uri())
+                        .filter(it -> mayExist(it) && !writtenSince(written, it))
+                        .isPresent();
     }
 
     /** Lineage has only the latest run that appended to a dataset; its DAG supplies the rest. */
@@ -148,9 +176,9 @@ final class PipelineVersions {
                 || !context.platformBarn().alone();
     }
 
-    private boolean writtenSince(RunRecord run, DatasetName output) {
+    private boolean writtenSince(Instant time, DatasetName output) {
         return known.stream()
-                .filter(it -> it.at() != null && it.at().isAfter(run.started()))
+                .filter(it -> it.at() != null && it.at().isAfter(time))
                 .map(DataFlow::to)
                 .anyMatch(it ->
                         it.equals(output)

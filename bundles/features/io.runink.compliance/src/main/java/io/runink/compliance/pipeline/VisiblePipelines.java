@@ -122,11 +122,11 @@ public record VisiblePipelines(
             }
         }
         Set<List<Object>> checked =
-                versions.stream()
-                        .map(PastRuns::version)
-                        .collect(Collectors.toCollection(HashSet::new));
-        completed.stream()
-                .filter(it -> checked.add(PastRuns.version(it)) && others.leftUntracedRows(it))
+                versions.stream().map(PastRuns::version).collect(Collectors.toSet());
+        others.withUntracedRows(
+                        completed.stream()
+                                .filter(it -> !checked.contains(PastRuns.version(it)))
+                                .toList())
                 .forEach(it -> missing.add(it.herd() + "/" + it.scenario()));
         List<OtherSource> sources = OtherSource.of(context, list, versions);
         RunKeys keys = new RunKeys(context, list, earlier, sources);
