@@ -44,17 +44,20 @@ final class ExpiredTaskLineageTest {
             delimiter = '|',
             textBlock =
                     """
-                    Fill a                                  | false
-                    Fill a expired                          | true
-                    Fill a expired public                   | false
-                    Fill a; Fill b                          | false
-                    Fill a expired; Fill a                  | false
-                    Fill a expired; Fill b                  | true
-                    Fill a expired public; Fill b           | false
-                    Fill a expired; Fill b expired; Fill b  | true
-                    Fill a expired; Fill b; Fill a          | false
-                    Fill a expired; Other a; Fill b         | false
-                    Other a; Fill a expired; Fill b         | true
+                    Fill a                                   | false
+                    Fill a expired                           | true
+                    Fill a expired public                    | false
+                    Fill typo failed; Fill a                 | false
+                    Fill a expired; Fill typo failed; Fill a | false
+                    Fill a expired; Fill typo failed; Fill b | true
+                    Fill a; Fill b                           | false
+                    Fill a expired; Fill a                   | false
+                    Fill a expired; Fill b                   | true
+                    Fill a expired public; Fill b            | false
+                    Fill a expired; Fill b expired; Fill b   | true
+                    Fill a expired; Fill b; Fill a           | false
+                    Fill a expired; Other a; Fill b          | false
+                    Other a; Fill a expired; Fill b          | true
                     """)
     void aTaskIsMissingWhileNoLineageCoversOneOfItsTables(
             String runs, boolean missing, @TempDir Path root) throws IOException {
@@ -88,7 +91,7 @@ final class ExpiredTaskLineageTest {
                         "sha256:" + Sha256.hex("" + number),
                         List.of(),
                         started,
-                        RunStatus.COMPLETED,
+                        words.contains("failed") ? RunStatus.FAILED : RunStatus.COMPLETED,
                         List.of(),
                         null);
         bench.runs.records.add(run);
@@ -106,7 +109,7 @@ final class ExpiredTaskLineageTest {
                 started,
                 ended,
                 started);
-        if (!words.contains("expired")) {
+        if (run.status() == RunStatus.COMPLETED && !words.contains("expired")) {
             bench.flows.add(
                     new DataFlow(
                             "inn",

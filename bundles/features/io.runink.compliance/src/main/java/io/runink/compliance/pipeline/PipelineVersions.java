@@ -7,6 +7,7 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
+import io.runink.api.run.RunStatus;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
@@ -110,34 +111,63 @@ final class PipelineVersions {
      * Returns the runs whose pipelines may have left personal data in a dataset that none of their
      * runs with lineage has written. The report of a task has no outputs, so only the records show
      * that.
+     *
+     * @param latest see {@link PastRuns#latestOfEach}
      */
-    List<RunRecord> withUntracedRows(List<RunRecord> runs) {
+    List<RunRecord> withUntracedRows(List<RunRecord> runs, List<RunRecord> latest) {
         if (runs.isEmpty()) {
             return List.of();
         }
         DatasetRecords records = StoredDatasets.read(context);
+        Map<List<String>, List<RunRecord>> history =
+                latest.stream().collect(Collectors.groupingBy(PipelineVersions::pipeline));
         Set<List<String>> checked = new HashSet<>();
         return runs.stream()
                 .filter(run -> checked.add(pipeline(run)))
-                .filter(run -> records.in(run.herd()).anyMatch(it -> isUntraced(it, run, records)))
+                .filter(run ->
+                        leftUntracedRows(
+                                run, history.getOrDefault(pipeline(run), List.of()), records))
                 .toList();
     }
 
-    private boolean isUntraced(DatasetRecord record, RunRecord run, DatasetRecords records) {
-        List<Layer> layers =
-                record.layers().stream()
-                        .filter(it -> it.pipeline().equals(run.scenario()))
-                        .toList();
-        if (layers.stream()
-                .flatMap(it -> records.content(it.content()).columns().stream())
-                .noneMatch(Content.Column::sensitive)) {
-            return false;
+    private boolean leftUntracedRows(
+            RunRecord run, List<RunRecord> history, DatasetRecords records) {
+        Instant traced = tracedSince.get(pipeline(run));
+        for (DatasetRecord record : records.in(run.herd()).toList()) {
+            List<Layer> layers =
+                    record.layers().stream()
+                            .filter(it -> it.pipeline().equals(run.scenario()))
+                            .toList();
+            if (layers.stream()
+                    .flatMap(it -> records.content(it.content()).columns().stream())
+                    .noneMatch(Content.Column::sensitive)) {
+                continue;
+            }
+            Instant written = Collections.max(layers.stream().map(Layer::until).toList());
+            if ((traced == null || (written.isBefore(traced) && hasCompleted(written, history)))
+                    && DatasetName.of(record.uri())
+                            .filter(it -> mayExist(it) && !writtenSince(written, it))
+                            .isPresent()) {
+                return true;
+            }
         }
-        Instant written = Collections.max(layers.stream().map(Layer::until).toList());
-        return written.isBefore(tracedSince.getOrDefault(pipeline(run), Instant.MAX))
-                && DatasetName.of(record.uri())
-                        .filter(it -> mayExist(it) && !writtenSince(written, it))
-                        .isPresent();
+        return false;
+    }
+
+    /**
+     * Returns whether the version that was running at a time has ever completed. Otherwise it never
+     * had lineage, and its table may be a typing mistake.
+     */
+    private static boolean hasCompleted(Instant time, List<RunRecord> newestFirst) {
+        return newestFirst.stream()
+                .filter(it -> !it.started().isAfter(time))
+                .findFirst()
+                .map(PastRuns::version)
+                .filter(version ->
+                        newestFirst.stream()
+                                .filter(it -> it.status() == RunStatus.COMPLETED)
+                                .anyMatch(it -> PastRuns.version(it).equals(version)))
+                .isPresent();
     }
 
     /** Lineage has only the latest run that appended to a dataset; its DAG supplies the rest. */

@@ -126,7 +126,8 @@ public record VisiblePipelines(
         others.withUntracedRows(
                         completed.stream()
                                 .filter(it -> !checked.contains(PastRuns.version(it)))
-                                .toList())
+                                .toList(),
+                        latest)
                 .forEach(it -> missing.add(it.herd() + "/" + it.scenario()));
         List<OtherSource> sources = OtherSource.of(context, list, versions);
         RunKeys keys = new RunKeys(context, list, earlier, sources);
