@@ -78,11 +78,10 @@ final class ComplianceClusterIT {
         // The searches of the erasure now run on a worker.
         first.run("nodes", "drain", "n1").exits(0);
         String id = ask(first, 0, "erase", "C10001", "--request").path("request").asText();
-        assertThat(
-                        second.run("compliance", "approve", id, "--json", "--as", "bob")
-                                .exits(1)
-                                .json()
-                                .path("left"))
+        JsonNode approval =
+                second.run("compliance", "approve", id, "--json", "--as", "bob").exits(1).json();
+        assertThat(approval.path("left"))
+                .as("the log of n2: %s", Files.readString(second.home().resolve("logs/kernel.log")))
                 .hasSize(1);
         assertThat(ask(first, 0, "erasures").findValuesAsText("state")).containsExactly("done");
         assertThat(first.home().resolve("quarantine").resolve(run + ".jsonl"))

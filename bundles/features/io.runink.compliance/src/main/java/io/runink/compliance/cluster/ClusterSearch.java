@@ -214,10 +214,7 @@ public final class ClusterSearch {
             return Optional.empty();
         }
         try {
-            byte[] response =
-                    link.ask(node, ErasureResponder.TOPIC, Json.bytes(request))
-                            .get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
-            return Optional.of(Json.read(response, Response.class));
+            return Optional.of(Json.read(send(node, Json.bytes(request)), Response.class));
         } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
             LOG.warn("node '{}' did not respond to a search for a person: {}", node, e.toString());
             skip(node, "it did not respond, and may have rejected rows; start or upgrade it");
@@ -227,6 +224,16 @@ public final class ClusterSearch {
         }
         failed.add(node);
         return Optional.empty();
+    }
+
+    /** Tries twice, because a pause of either node can break the connection. */
+    private byte[] send(String node, byte[] request)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        return link.ask(node, ErasureResponder.TOPIC, request)
+                .exceptionallyComposeAsync(
+                        _ -> link.ask(node, ErasureResponder.TOPIC, request),
+                        Thread::startVirtualThread)
+                .get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     private void skip(String node, String why) {

@@ -88,8 +88,7 @@ public final class ErasureResponder implements NodeResponder {
         if (request.list()) {
             for (String run : runs(FileKind.QUARANTINE.in(home))) {
                 try {
-                    queues.put(
-                            run, RowRedactor.scan(stored(run + ENDING), _ -> {}).orElse(List.of()));
+                    queues.put(run, RowRedactor.blankRows(stored(run + ENDING)));
                 } catch (NoSuchFileException _) {
                     // Retention or replication has deleted it since it was listed.
                 }

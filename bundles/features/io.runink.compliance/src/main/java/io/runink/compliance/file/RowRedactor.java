@@ -92,11 +92,24 @@ public final class RowRedactor {
      */
     public static Optional<List<Long>> scan(Path file, Consumer<JsonRow> visitor)
             throws IOException {
+        return scan(file, _ -> true, visitor);
+    }
+
+    /** Returns the numbers of the rows without values, without parsing most of the others. */
+    public static List<Long> blankRows(Path file) throws IOException {
+        return scan(file, line -> line.contains(NOTHING), _ -> {}).orElse(List.of());
+    }
+
+    private static Optional<List<Long>> scan(
+            Path file, Predicate<String> selected, Consumer<JsonRow> visitor) throws IOException {
         List<Long> blank = new ArrayList<>();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             long number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
+                if (!selected.test(line)) {
+                    continue;
+                }
                 JsonRow row = row(line);
                 if (isBlank(row)) {
                     blank.add(number);

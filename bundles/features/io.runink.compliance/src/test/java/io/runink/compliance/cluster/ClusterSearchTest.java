@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,6 +152,24 @@ final class ClusterSearchTest implements ClusterSearch.LocalRuns {
                 .synchronize(this);
 
         assertThat(unsearched.get("node n2")).contains("did not respond");
+    }
+
+    @Test
+    void oneBrokenConnectionIsNotAGap() throws IOException {
+        AtomicBoolean broken = new AtomicBoolean(true);
+        ErasureResponder other = new ErasureResponder(root.resolve("n2"));
+
+        nodes(
+                        request -> {
+                            if (broken.getAndSet(false)) {
+                                throw new IOException("connection reset");
+                            }
+                            return other.answer(request);
+                        })
+                .synchronize(this);
+
+        assertThat(broken).isFalse();
+        assertThat(unsearched).isEmpty();
     }
 
     @Test
