@@ -81,7 +81,7 @@ final class ComplianceClusterIT {
         JsonNode approval =
                 second.run("compliance", "approve", id, "--json", "--as", "bob").exits(1).json();
         assertThat(approval.path("left"))
-                .as("the log of n2: %s", Files.readString(second.home().resolve("logs/kernel.log")))
+                .as("logged by n2: %s", failedRequests(second))
                 .hasSize(1);
         assertThat(ask(first, 0, "erasures").findValuesAsText("state")).containsExactly("done");
         assertThat(first.home().resolve("quarantine").resolve(run + ".jsonl"))
@@ -107,6 +107,12 @@ final class ComplianceClusterIT {
         JsonNode masking = ask(first, 1, "masking");
         assertThat(masking.required("faults")).isEmpty();
         assertThat(masking.required("unsearched").toString()).contains("another node may have it");
+    }
+
+    private static List<String> failedRequests(Runi node) throws IOException {
+        return Files.readAllLines(node.home().resolve("logs/runink.jsonl")).stream()
+                .filter(it -> it.contains("did not respond"))
+                .toList();
     }
 
     /** A cluster lists a run's files for replication, and again for the commit. */
