@@ -80,9 +80,7 @@ final class ComplianceClusterIT {
         String id = ask(first, 0, "erase", "C10001", "--request").path("request").asText();
         JsonNode approval =
                 second.run("compliance", "approve", id, "--json", "--as", "bob").exits(1).json();
-        assertThat(approval.path("left"))
-                .as("logged by n2: %s", failedRequests(second))
-                .hasSize(1);
+        assertThat(approval.path("left")).as("logged by n2: %s", failedRequests(second)).hasSize(1);
         assertThat(ask(first, 0, "erasures").findValuesAsText("state")).containsExactly("done");
         assertThat(first.home().resolve("quarantine").resolve(run + ".jsonl"))
                 .hasSameTextualContentAs(copy);
