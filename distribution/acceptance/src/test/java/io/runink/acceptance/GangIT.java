@@ -262,10 +262,13 @@ final class GangIT {
         first.run("nodes", "restrict").exits(0);
         first.run("config", "set", "limit", "rows", "5", "--node", "n2").exits(2);
 
-        JsonNode report =
-                first.run(chain("limited", "walled", large, "limit", "Lower", "limit"))
-                        .exits(0)
-                        .json();
+        String[] run = chain("limited", "walled", large, "limit", "Lower", "limit");
+        // The step rejects nearly all rows, and they stay in the cluster that other classes use.
+        first.write("some.csv", "id,amount,note\n1,0,a\n2,1,b\n3,2,c\n4,3,d\n5,4,e\n6,5,f\n");
+        String scenario = Files.readString(first.folder().resolve("limited.dsl"));
+        first.write("limited.dsl", scenario.replace("csv://items.csv", "csv://some.csv"));
+
+        JsonNode report = first.run(run).exits(0).json();
 
         assertThat(told(report)).contains("on 'n");
         // The first of the three rows has the amount 0, which "Lower" makes invalid.
