@@ -11,6 +11,7 @@ import io.runink.api.secret.SecretProvider;
 import io.runink.api.workflow.Workflow;
 import io.runink.api.workflow.Workflows;
 import io.runink.refresh.rerun.CatalogNames;
+import io.runink.refresh.rerun.RecordWarmup;
 import io.runink.refresh.rerun.Refresh;
 import io.runink.refresh.rerun.RefreshScope;
 import io.runink.refresh.rerun.Rerun;
@@ -83,6 +84,7 @@ public final class DefaultRefreshService implements RefreshService, DatasetState
                         services.lazy(ErasureLog.class),
                         services.lazy(SecretProvider.class));
         if (services.kernel().server()) {
+            background.execute(RecordWarmup::run);
             background.execute(
                     new StateMonitor(
                             services.lazy(Barn.class), services.lazy(NodeLink.class), reader));
