@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class RecordWarmupTest {
 
-    /** A server runs it in the background, where nobody would notice a failure. */
+    /** A server runs it in the background, where no one would notice a failure. */
     @Test
     void theExampleIsAValidRecord() {
         assertThatCode(RecordWarmup::run).doesNotThrowAnyException();
