@@ -17,7 +17,7 @@ import tempfile
 import time
 import zipfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -29,6 +29,8 @@ EXAMPLE = ["--scenario", "features/trade_cdm.dsl", "--contract", "contracts/Trad
 # The first run starts the slices, and the second still loads classes.
 UNTIMED_RUNS = 2
 SAMPLES = 10
+# A machine's speed drifts by more than the builds differ, so their turns must be short.
+RUNS_PER_TURN = 5
 
 
 @dataclass(frozen=True)
@@ -89,10 +91,23 @@ class Workspace:
         with self.server():
             return self.runs(1)
 
-    def back_to_back(self, count: int) -> Cost:
-        with self.server():
-            self.runs(UNTIMED_RUNS)
-            return self.runs(count)
+
+def back_to_back(builds: list[Workspace], count: int) -> list[Cost]:
+    """Returns the mean cost of a run for each build. All servers run, and take turns."""
+    with ExitStack() as servers:
+        for it in builds:
+            servers.enter_context(it.server())
+            it.runs(UNTIMED_RUNS)
+        turns = [
+            [it.runs(RUNS_PER_TURN) for it in builds] for _ in range(max(1, count // RUNS_PER_TURN))
+        ]
+    return [mean(list(it)) for it in zip(*turns, strict=True)]
+
+
+def mean(costs: list[Cost]) -> Cost:
+    return Cost(
+        statistics.mean(it.elapsed for it in costs), statistics.mean(it.cpu for it in costs)
+    )
 
 
 def median(costs: list[Cost]) -> Cost:
@@ -113,14 +128,14 @@ def compare(builds: list[Workspace], options: argparse.Namespace) -> None:
     row("without a server", [median(list(it)) for it in zip(*cold, strict=True)])
     first = [[it.first_run() for it in builds] for _ in range(options.repeats)]
     row("first run of a server", [median(list(it)) for it in zip(*first, strict=True)])
-    row(f"{options.runs} runs back to back", [it.back_to_back(options.runs) for it in builds])
+    row(f"{options.runs} runs back to back", back_to_back(builds, options.runs))
     if options.all:
         builds[0].change_herd("reuse-slices = true", "reuse-slices = false")
-        row("the same without reuse", [it.back_to_back(options.runs) for it in builds])
+        row("the same without reuse", back_to_back(builds, options.runs))
         for it in builds:
             level = it.command("herd", "show", "bench")["isolation"]
             it.change_herd(f'isolation = "{level}"', 'isolation = "none"')
-        row("the same at isolation none", [it.back_to_back(options.runs) for it in builds])
+        row("the same at isolation none", back_to_back(builds, options.runs))
 
 
 def usage(pid: int) -> str:
