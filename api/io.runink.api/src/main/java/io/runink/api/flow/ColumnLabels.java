@@ -189,10 +189,13 @@ public final class ColumnLabels {
 
     /** Returns whether an origin is a column that its contract lists in {@code subject-key}. */
     public boolean subjectKey(ColumnOrigin origin) {
-        return subjectKeys
-                .computeIfAbsent(origin.node(), _ -> SubjectScope.declared(contract(origin)))
-                .stream()
+        return declaredKeys(origin.node()).stream()
                 .anyMatch(it -> it.name().equals(origin.field().name()));
+    }
+
+    private List<Field> declaredKeys(String node) {
+        return subjectKeys.computeIfAbsent(
+                node, _ -> SubjectScope.declared(flow.output(flow.node(node).orElseThrow())));
     }
 
     /** Returns the reason for the legal hold on a node's rows; empty if there is none. */
@@ -307,16 +310,17 @@ public final class ColumnLabels {
         newKey(node, field, all).ifPresent(all::add);
         all.addAll(assumedKeys);
         Optional<AppliedMask> mask = flow.mask(node, field.name());
+        Set<ColumnOrigin> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
         return all.stream()
                 .map(it -> mask.isPresent() ? it.with(mask.get()) : it)
-                .distinct()
                 .map(it -> interned.computeIfAbsent(it, Function.identity()))
+                .filter(distinct::add)
                 .toList();
     }
 
     /** A contract can declare a key that no source has, as after code that renames it. */
     private Optional<ColumnOrigin> newKey(Node node, Field field, Set<ColumnOrigin> origins) {
-        if (!SubjectScope.declared(flow.output(node)).contains(field)) {
+        if (!declaredKeys(node.name()).contains(field)) {
             return Optional.empty();
         }
         List<ColumnOrigin> traced =

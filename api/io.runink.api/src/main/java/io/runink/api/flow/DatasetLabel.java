@@ -56,10 +56,17 @@ public record DatasetLabel(
                 continue;
             }
             for (Field column : labels.flow().output(node).fields()) {
+                List<ColumnOrigin> exposed =
+                        labels.origins(node, column.name()).stream()
+                                .filter(it -> it.exposed() && it.field().sensitive())
+                                .filter(it -> it.basis() != ColumnOrigin.Basis.MARKED)
+                                .toList();
+                // Finding the names searches the installed plugins.
+                if (exposed.isEmpty()) {
+                    continue;
+                }
                 for (String name : names(node, uri, column, schemes)) {
-                    labels.origins(node, column.name()).stream()
-                            .filter(it -> it.exposed() && it.field().sensitive())
-                            .filter(it -> it.basis() != ColumnOrigin.Basis.MARKED)
+                    exposed.stream()
                             .map(it ->
                                     new DatasetLabel(
                                             DatasetOverlap.extent(node, uri, schemes),

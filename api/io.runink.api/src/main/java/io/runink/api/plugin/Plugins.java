@@ -1,13 +1,13 @@
 package io.runink.api.plugin;
 
 import io.runink.api.dag.RemoteUri;
+import io.runink.api.scheme.DatasetTraits;
 import io.runink.api.scheme.ReleasedSchemes;
 import io.runink.api.scheme.Schemes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /** The kernel's service for installed plugins. Every result is a snapshot. */
@@ -128,12 +128,15 @@ public interface Plugins {
 
     /** Returns the traits of the installed connectors, and of the builds that runs still use. */
     default Schemes schemes() {
-        return scheme ->
-                Stream.concat(installed().stream(), kept().stream())
-                        .flatMap(it -> it.connectors().stream())
-                        .filter(it -> it.scheme().equals(scheme))
-                        .findFirst()
-                        .map(ConnectorDescriptor::effectiveTraits);
+        return scheme -> traits(installed(), scheme).or(() -> traits(kept(), scheme));
+    }
+
+    private static Optional<DatasetTraits> traits(List<Plugin> plugins, String scheme) {
+        return plugins.stream()
+                .flatMap(it -> it.connectors().stream())
+                .filter(it -> it.scheme().equals(scheme))
+                .findFirst()
+                .map(ConnectorDescriptor::effectiveTraits);
     }
 
     /** Returns the installed plugin that provides a step. */

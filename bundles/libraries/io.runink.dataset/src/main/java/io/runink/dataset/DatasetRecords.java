@@ -71,6 +71,11 @@ public final class DatasetRecords {
         return new DatasetRecords(image.governance().datasets(), image.herds().keySet());
     }
 
+    /** Returns whether both have the same entries. Unchanged ones are compared by identity. */
+    boolean unchangedIn(DatasetRecords later) {
+        return edited.isEmpty() && later.edited.isEmpty() && stored.equals(later.stored);
+    }
+
     /** Returns whether they also cover the runs of earlier releases. */
     public boolean imported() {
         return stored.containsKey(IMPORTED);

@@ -122,6 +122,9 @@ public final class RunUse {
      * Adds what other runs have written to its inputs while it ran, because it may have read that.
      */
     public void include(DatasetRecords later) {
+        if (records.unchangedIn(later)) {
+            return;
+        }
         for (Node.Source source : dag().nodes(Node.Source.class).toList()) {
             StoredInput both = input(source).plus(lookUp(source, later));
             if (!both.equals(inputs.put(source.name(), both))) {

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,6 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class DatasetRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatasetRecorder.class);
+    private static final AtomicBoolean SERIALIZED = new AtomicBoolean();
 
     private final Assignment assignment;
     private final Barn barn;
@@ -125,8 +127,11 @@ public final class DatasetRecorder {
         try {
             if (use == null) {
                 RunUse.Extent extent = new RunUse.Extent(false, _ -> false, Set.of(), _ -> false);
-                // The result is not needed, but its serialization loads classes.
-                DatasetUpdate _ = DatasetUpdate.parse(begin(extent, _ -> true).text());
+                DatasetUpdate.Begin update = begin(extent, _ -> true);
+                if (!SERIALIZED.getAndSet(true)) {
+                    // The result is not needed, but the first serialization loads classes.
+                    DatasetUpdate _ = DatasetUpdate.parse(update.text());
+                }
             }
         } catch (RuntimeException e) {
             LOG.warn("the datasets of the run cannot be analyzed", e);
