@@ -86,7 +86,8 @@ public record ClaimedMask(
                                         record.dataset(), "", Optional.of(it), Rows.UNREAD_CHANGES))
                         .ifPresent(weaker::add);
                 for (Layer layer : record.layers(periods(record.uri(), uri))) {
-                    Content content = content(records, record, layer);
+                    // A write that has not completed may have renamed columns already.
+                    Content content = record.renamed(records, layer);
                     List<Content.Column> stored = columns(content, field);
                     Optional<Form> form = weaker(stored, mask, UnaryOperator.identity());
                     if (form.isPresent() || content.kind() == Content.Kind.UNKNOWN) {
@@ -115,15 +116,6 @@ public record ClaimedMask(
                 .findFirst()
                 .map(it -> records.content(it.unread()))
                 .orElse(Content.UNKNOWN);
-    }
-
-    /** A write that has not completed may have renamed columns already. */
-    private static Content content(DatasetRecords records, DatasetRecord record, Layer layer) {
-        Content content = records.content(layer.content());
-        for (Layer it : record.layers()) {
-            content = content.renamed(records.content(it.content()).was());
-        }
-        return content;
     }
 
     /** A source falls back to a column's own name. */

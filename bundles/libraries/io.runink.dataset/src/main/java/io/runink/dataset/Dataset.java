@@ -89,6 +89,11 @@ public record Dataset(DatasetId id, String uri, String part) {
         return id.name().substring(start.length()).matches(regex);
     }
 
+    /** Returns whether it stands for the unknown outputs of a task. Its URI is the task's. */
+    public boolean undeclared() {
+        return id.name().startsWith(DatasetId.UNDECLARED);
+    }
+
     /** Returns its URI with placeholders such as <code>{day}</code>, for display. */
     public String template() {
         return uri.replace("????-??-??T??", "{hour}")

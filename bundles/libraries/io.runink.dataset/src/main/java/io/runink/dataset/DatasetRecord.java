@@ -132,6 +132,15 @@ public record DatasetRecord(
         return withLayers(Stream.concat(layers.stream(), Stream.ofNullable(replaced)).toList());
     }
 
+    /** Returns the content of a layer, after later writes have renamed its columns. */
+    public Content renamed(DatasetRecords records, Layer layer) {
+        Content content = records.content(layer.content());
+        for (Layer it : layers) {
+            content = content.renamed(records.content(it.content()).was());
+        }
+        return content;
+    }
+
     /** Returns a copy with a reader, which replaces an earlier version of it. */
     DatasetRecord with(Reader reader) {
         if (readers.contains(reader)) {

@@ -187,7 +187,22 @@ public final class DatasetRecords {
         return keys(herd).flatMap(it -> find(it).stream());
     }
 
+    /**
+     * Like {@link #in}, for the {@link Dataset#undeclared} outputs, which all other lookups omit.
+     */
+    public Stream<DatasetRecord> undeclared(String herd) {
+        return allKeys(herd).filter(DatasetRecords::isUndeclared).flatMap(it -> find(it).stream());
+    }
+
+    private static boolean isUndeclared(String key) {
+        return key.startsWith(DatasetId.UNDECLARED, key.indexOf('/', RECORD.length()) + 1);
+    }
+
     private Stream<String> keys(String herd) {
+        return allKeys(herd).filter(it -> !isUndeclared(it));
+    }
+
+    private Stream<String> allKeys(String herd) {
         String first = herd.isEmpty() ? RECORD : RECORD + herd + "/";
         String end = first + Character.MAX_VALUE;
         return Stream.concat(

@@ -1,10 +1,12 @@
 package io.runink.dataset;
 
+import io.runink.api.dag.RemoteUri;
 import io.runink.api.dag.TaskNode;
 import io.runink.api.task.TaskPart;
 import io.runink.dataset.Content.Column;
 import io.runink.dataset.Content.Personal;
 import io.runink.dataset.DatasetWrite.Rewrite;
+import io.runink.support.Sha256;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,6 +25,9 @@ import java.util.stream.Stream;
  * columns of its inputs. Not thread-safe.
  */
 public final class TaskUse {
+
+    /** The task that every connector provides only for queries without an effect. */
+    private static final String READ_ONLY = "wait";
 
     private final RunUse run;
     private final TaskNode task;
@@ -65,7 +72,7 @@ public final class TaskUse {
     }
 
     /**
-     * Returns its writes.
+     * Returns its writes, without the {@link #undeclared} one.
      *
      * @param selected the parts to include
      * @param finished whether the task has succeeded
@@ -82,6 +89,56 @@ public final class TaskUse {
                 .filter(selected)
                 .forEach(part -> output(part).ifPresent(it -> all.add(reported(part, it))));
         return all;
+    }
+
+    /**
+     * Returns what a task may have written if it neither declares nor reports any output. Once the
+     * same code declares them, the write withdraws that.
+     */
+    public Optional<DatasetWrite> undeclared(boolean finished) {
+        String herd = run.pipeline().herd();
+        DatasetId id = DatasetId.undeclared(herd, scenario());
+        boolean declares = !task.values(TaskNode.WRITES).isEmpty() || !parts.isEmpty();
+        if (task.name().equals(READ_ONLY)
+                || (declares && !(finished && run.records().find(id).isPresent()))) {
+            return Optional.empty();
+        }
+        Content.Kind kind = declares ? Content.Kind.LISTED : Content.Kind.ASSUMED;
+        return Optional.of(
+                new DatasetWrite(
+                        new Dataset(id, task.source().uri(), ""),
+                        run.digest(new Content(kind, List.of(), List.of())),
+                        Periods.ALL,
+                        code(),
+                        scenario(),
+                        task.node(),
+                        declares ? List.of() : reachable(herd),
+                        declares ? Rewrite.ALL : Rewrite.NONE));
+    }
+
+    /** Identifies what the task does, regardless of what it declares. */
+    private String code() {
+        SortedMap<String, List<String>> options = new TreeMap<>(task.source().options());
+        options.keySet().removeAll(List.of(TaskNode.READS, TaskNode.WRITES, TaskNode.IDEMPOTENT));
+        return Sha256.hex(task.source().uri() + options);
+    }
+
+    private List<DatasetId> reachable(String herd) {
+        String uri = task.source().uri();
+        Optional<String> server = RemoteUri.parse(uri).map(RemoteUri::endpoint);
+        List<String> read = new ArrayList<>(task.values(TaskNode.READS));
+        if (server.isEmpty() && task.option(TaskNode.TARGET).isPresent()) {
+            read.add(uri);
+        }
+        Stream<DatasetId> servers =
+                Stream.concat(server.stream(), run.dag().authority(task.node()).hosts().stream())
+                        .map(it -> DatasetId.server(herd, it));
+        return Stream.concat(ids(read).stream(), servers).toList();
+    }
+
+    /** Returns whether a part of a task has written a layer. */
+    public static boolean isPart(Layer layer) {
+        return layer.node().contains("/");
     }
 
     /** Only a script can show that the task has removed the earlier rows. */

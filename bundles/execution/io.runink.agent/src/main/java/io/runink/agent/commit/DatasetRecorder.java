@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -292,7 +293,7 @@ public final class DatasetRecorder {
     public void beginTask(List<TaskPart> parts) throws InterruptedException {
         TaskUse task = task(parts).orElse(null);
         if (task != null) {
-            List<DatasetWrite> writes = task.writes(this::own, false);
+            List<DatasetWrite> writes = writes(task, false);
             storeContents();
             submitBegin(task.reads(), writes);
         }
@@ -306,8 +307,15 @@ public final class DatasetRecorder {
     public void endTask(List<TaskPart> parts, boolean finished) throws InterruptedException {
         TaskUse task = task(parts).orElse(null);
         if (task != null) {
-            submitEnd(task.writes(this::own, finished));
+            submitEnd(writes(task, finished));
         }
+    }
+
+    private List<DatasetWrite> writes(TaskUse task, boolean finished) {
+        return Stream.concat(
+                        task.writes(this::own, finished).stream(),
+                        task.undeclared(finished).stream())
+                .toList();
     }
 
     private boolean own(TaskPart part) {

@@ -46,6 +46,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -314,7 +315,11 @@ final class HistoryImport {
     private List<DatasetWrite> ofTask(RunUse use, TaskNode node, Event event) {
         TaskUse task = new TaskUse(use, node, parts(event.report().run()));
         task.reads().forEach(editor::read);
-        return task.writes(_ -> true, event.outcome() != Outcome.PARTIAL);
+        boolean finished = event.outcome() != Outcome.PARTIAL;
+        return Stream.concat(
+                        task.writes(_ -> true, finished).stream(),
+                        task.undeclared(finished).stream())
+                .toList();
     }
 
     /** A damaged file must not prevent the import of all other runs. */

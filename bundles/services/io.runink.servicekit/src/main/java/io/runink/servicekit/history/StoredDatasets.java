@@ -9,6 +9,7 @@ import io.runink.dataset.DatasetUpdate;
 import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +72,10 @@ public final class StoredDatasets {
         barn.submit(new DatasetUpdate.Import(List.of()).command());
         Instant since = DatasetRecords.of(barn.image()).since().orElseThrow();
         DatasetRecords derived = new HistoryImport(context).records();
-        List<DatasetRecord> records = derived.in("").map(it -> it.before(since)).toList();
+        List<DatasetRecord> records =
+                Stream.concat(derived.in(""), derived.undeclared(""))
+                        .map(it -> it.before(since))
+                        .toList();
         List<Content> contents =
                 records.stream()
                         .flatMap(DatasetRecord::contents)
