@@ -368,6 +368,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/compliance/erasures/{erasure}/attest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Attest that places have no data of an erased person
+         * @description Requires the action `secret.write`.
+         */
+        post: operations["attestErasure"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/compliance/erasures/{erasure}/lift": {
         parameters: {
             query?: never;
@@ -3032,6 +3052,10 @@ export interface components {
             recorded: string | null;
             version: string;
         };
+        AttestedErasure: {
+            attestations: components["schemas"]["ErasureAttestation"][];
+            erasure: string;
+        };
         BackfillDetail: {
             again: boolean;
             deployment: string;
@@ -3547,6 +3571,17 @@ export interface components {
         };
         /** @enum {string} */
         DatasetEffectName: "read" | "replace" | "append" | "upsert" | "merge" | "history" | "write" | "execute";
+        DatasetEvidence: {
+            /** Format: date-time */
+            attested: string | null;
+            attestedBy: string | null;
+            dataset: string;
+            detail: string;
+            evidence: components["schemas"]["DatasetEvidenceKind"];
+            herd: string;
+        };
+        /** @enum {string} */
+        DatasetEvidenceKind: "searched" | "rebuilt" | "impersonal" | "attested" | "none";
         DatasetList: {
             datasets: components["schemas"]["Dataset"][];
             next: string | null;
@@ -3841,6 +3876,13 @@ export interface components {
         EngineList: {
             engines: components["schemas"]["EngineDetail"][];
         };
+        ErasureAttestation: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            place: string;
+            reason: string;
+        };
         ErasureCertificate: {
             /** Format: date-time */
             approved: string | null;
@@ -3878,10 +3920,18 @@ export interface components {
                 [key: string]: string;
             };
             compared: string[];
+            datasets: components["schemas"]["DatasetEvidence"][];
             erased: boolean;
             evidence: components["schemas"]["EvidenceEnvelope"];
+            /** Format: date-time */
+            examined: string;
             missing: string[];
             places: components["schemas"]["ErasureTarget"][];
+            /** Format: date-time */
+            recordsSince: string | null;
+            remedies: {
+                [key: string]: string;
+            };
             request: string | null;
             rows: {
                 [key: string]: number;
@@ -6338,6 +6388,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ErasureCertificate"];
+                };
+            };
+            400: components["responses"]["invalid"];
+            401: components["responses"]["unauthenticated"];
+            403: components["responses"]["denied"];
+            404: components["responses"]["notFound"];
+            default: components["responses"]["problem"];
+        };
+    };
+    attestErasure: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A repeated request with the same key and parameters receives the first response. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                erasure: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    places: string[] | string;
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    "Idempotency-Replayed": components["headers"]["Idempotency-Replayed"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AttestedErasure"];
                 };
             };
             400: components["responses"]["invalid"];

@@ -13,6 +13,7 @@ import { Trouble } from "../parts/say";
 import { Table } from "../parts/table";
 import { capital, count, plain } from "../text";
 import { moment, zone } from "../time";
+import { Attest } from "./erasure-proof";
 import { Place } from "./questions";
 
 type Erasure = Schemas["ErasureSummary"];
@@ -29,6 +30,7 @@ export function Erasures() {
   const lifted = useAsked(true);
   /** The erasure that awaits confirmation, because it is irreversible. */
   const [sure, setSure] = useState<string | null>(null);
+  const [attesting, setAttesting] = useState<string | null>(null);
   if (all.length === 0) return null;
   const reasons = new Set<string>();
   const no = (it: Erasure, does: string): string | null => {
@@ -59,11 +61,13 @@ export function Erasures() {
                 {it.state !== "rejected" && <button aria-disabled={why ? "true" : undefined} title={why ?? undefined} aria-busy={approved.working} onClick={() => !why && approve(it)}>{approved.working ? "Working…" : does}</button>}
                 {sure === it.id && <button class="plain" onClick={() => setSure(null)}>Cancel</button>}
                 {it.state === "waits" && sure !== it.id && <button class="plain" aria-disabled={reject ? "true" : undefined} title={reject ?? undefined} aria-busy={rejected.working} onClick={() => !reject && void rejected.ask(`compliance/erasures/${encodeURIComponent(it.id)}/reject`, {})}>Reject</button>}
+                {it.state === "done" && it.suppression === "active" && !it.own && <button class="plain" onClick={() => setAttesting(it.id)}>Attest</button>}
                 {it.finished !== null && <Lift of={it} ask={(path) => void lifted.ask(`compliance/erasures/${encodeURIComponent(it.id)}/${path}`, {})} working={lifted.working} />}
               </div></td>
             </tr>
           ))}
         </Table>
+        {attesting && <Attest key={attesting} erasure={attesting} close={() => setAttesting(null)} />}
         {[...reasons].map((it) => <p key={it} class="quiet">{it}</p>)}
         {[approved.trouble, rejected.trouble, lifted.trouble].map((it) => it && <Trouble key={it.detail} problem={it} />)}
       </Section>
@@ -115,6 +119,7 @@ function Certified({ of }: { of: Certificate }) {
           </Table>
         )}
       </Section></div>
+      {of.finished !== null && of.left.some((it) => it.rows === null) && <p class="quiet">Rebuild what derives from the person's rows: <span class="code">runi refresh --herd {plain(of.herd)}</span></p>}
       <Gaps of={of} />
     </>
   );

@@ -12,6 +12,7 @@ import { None, Trouble } from "../parts/say";
 import { Table } from "../parts/table";
 import { capital, count, many, plain, rows } from "../text";
 import { Erasures } from "./erasures";
+import { Proof } from "./erasure-proof";
 import { forbidden, Place, Questions } from "./questions";
 
 type Plan = Schemas["ErasurePlan"];
@@ -102,6 +103,7 @@ function Places({ of, verb }: { of: Found; verb: Verb }) {
         )}
       </Section></div>
       <p class="quiet">Compared columns: {plain(of.compared.join(", ")) || "none"}.</p>
+      {verb === "certify" && <Proof datasets={of.datasets ?? []} remedies={of.remedies ?? {}} />}
       <Gaps of={of} />
       {verb === "erase" && of.steps && of.steps.length > 0 && (
         <div class="block"><Section title="Erasure steps"><ol class="plainly">{of.steps.map((it) => <li key={it}>{it.startsWith("runi ") ? <span class="code">{plain(it)}</span> : capital(plain(it))}</li>)}</ol></Section></div>

@@ -232,6 +232,7 @@ final class RouteAccessIT {
         List.of("origin", "missing", "receipt", "verify", "repeat")
                 .forEach(it -> things.put(it + "/id", runs.getLast()));
         things.put("missing/key", "id=1");
+        things.put("attest/places", "run records");
         things.put("run", runs.getLast());
         things.put("backfills/id", backfill);
         things.put("workflows/id", "20200101-000000-00003");

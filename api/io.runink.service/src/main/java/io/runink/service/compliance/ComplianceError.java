@@ -20,7 +20,8 @@ public enum ComplianceError implements ErrorCode.Declared {
     /** A warning. */
     ERASURE_UNDONE("011", ExitStatus.FINDINGS),
     /** A warning. */
-    OLDER_NODE("012", ExitStatus.FINDINGS);
+    OLDER_NODE("012", ExitStatus.FINDINGS),
+    BAD_ATTESTATION("013", ExitStatus.BAD_INPUT);
 
     private final Declaration declaration;
 

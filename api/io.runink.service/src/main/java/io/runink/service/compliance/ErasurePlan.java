@@ -2,6 +2,7 @@ package io.runink.service.compliance;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.runink.api.lineage.DatasetName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param rows the number of rows in each {@link TargetState}
  * @param assumed the places that have no personal values only if unanalyzed code copied or printed
  *     none, each with a description of those values
- * @param erased whether the search is complete and found no erasable row
+ * @param datasets all places in the scope, with their evidence
+ * @param remedies the commands that close gaps, by place
+ * @param recordsSince since when runs have recorded their datasets. Before, only those of the
+ *     retained runs are known. Null while a cluster has older nodes
+ * @param erased whether every place in the scope has evidence
  * @param request the ID of the stored request; null if none was made
  * @param certify whether the caller asked for proof of the erasure
  */
@@ -26,6 +31,10 @@ public record ErasurePlan(
         Map<String, String> unsearched,
         List<String> missing,
         Map<String, String> assumed,
+        List<DatasetEvidence> datasets,
+        Map<String, String> remedies,
+        Instant examined,
+        @Nullable Instant recordsSince,
         boolean erased,
         @Nullable String request,
         @JsonIgnore boolean certify,
@@ -60,6 +69,28 @@ public record ErasurePlan(
             String deletedBy,
             String condition,
             @JsonIgnore DatasetName name) {}
+
+    /** Returns a copy with its signature. */
+    public ErasurePlan with(EvidenceEnvelope signed) {
+        return new ErasurePlan(
+                subject,
+                rows,
+                places,
+                steps,
+                compared,
+                searched,
+                unsearched,
+                missing,
+                assumed,
+                datasets,
+                remedies,
+                examined,
+                recordsSince,
+                erased,
+                request,
+                certify,
+                signed);
+    }
 
     /** Returns the number of rows in a state. */
     public long count(TargetState state) {

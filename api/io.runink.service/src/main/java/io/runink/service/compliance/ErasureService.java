@@ -2,6 +2,8 @@ package io.runink.service.compliance;
 
 import io.runink.service.Caller;
 import io.runink.service.compliance.ErasureList.ErasureSummary;
+import io.runink.service.provenance.Erasure;
+import java.util.List;
 
 /** Finds and erases a person's data (GDPR, articles 15 and 17). No response contains row values. */
 public interface ErasureService {
@@ -37,6 +39,17 @@ public interface ErasureService {
     /** Confirms a rejection. */
     record RejectedErasure(String rejected) {}
 
+    /**
+     * A user's statement that places have no data of an erased person.
+     *
+     * @param places as a certification names them
+     * @param reason printed in certificates, so it must not contain personal data
+     */
+    record AttestationQuery(String erasure, List<String> places, String reason) {}
+
+    /** The attestations of an erasure, oldest first. */
+    record AttestedErasure(String erasure, List<Erasure.Attestation> attestations) {}
+
     /** Reports which datasets contain rows of a person. */
     PersonReport find(Caller caller, PersonQuery query);
 
@@ -48,6 +61,9 @@ public interface ErasureService {
 
     /** Performs or resumes a requested erasure, and returns its certificate. Idempotent. */
     ErasureCertificate approve(Caller caller, ErasureId id);
+
+    /** Stores an attestation for a finished erasure that another user has requested. */
+    AttestedErasure attest(Caller caller, AttestationQuery query);
 
     /** Rejects a request that has not been approved. Idempotent. */
     RejectedErasure reject(Caller caller, ErasureId id);

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param compared the columns that are compared with the key; empty in records of earlier versions
  * @param lift the request to load the person again; null if there is none
  * @param restored when a backup from before the erasure was restored; null if none was
+ * @param requester identifies the user in {@code askedBy} regardless of the case of the name; empty
+ *     in records of earlier versions
  */
 public record Erasure(
         String id,
@@ -41,7 +43,16 @@ public record Erasure(
         @Nullable Instant finished,
         List<String> compared,
         @Nullable Lift lift,
-        @Nullable Instant restored) {
+        @Nullable Instant restored,
+        String requester,
+        List<Attestation> attestations) {
+
+    /**
+     * A second user's statement that a place has no data of the person.
+     *
+     * @param by the user, as a digest
+     */
+    public record Attestation(String place, String reason, String by, Instant at) {}
 
     /**
      * A request to end the suppression of the person's rows.
@@ -66,9 +77,17 @@ public record Erasure(
      */
     public record Left(String dataset, int rows, List<Long> lines, String why, String condition) {
 
+        /** Begins the reason for held rows. Stored erasures have it, so it must not be reworded. */
+        public static final String HELD = "held: ";
+
         /** Describes a dataset, run or node that was not searched completely. */
         public static Left unsearched(String what, String why) {
             return new Left(what, 0, List.of(), why, "");
+        }
+
+        /** Returns whether the rows are under a legal hold. */
+        public boolean held() {
+            return why.startsWith(HELD);
         }
 
         public boolean searched() {
@@ -115,6 +134,8 @@ public record Erasure(
         deleted = List.copyOf(deleted);
         left = List.copyOf(left);
         compared = compared == null ? List.of() : List.copyOf(compared);
+        requester = requester == null ? "" : requester;
+        attestations = attestations == null ? List.of() : List.copyOf(attestations);
     }
 
     /** Returns an erasure that awaits approval. */
@@ -141,7 +162,9 @@ public record Erasure(
                 null,
                 compared,
                 null,
-                null);
+                null,
+                "",
+                List.of());
     }
 
     /** Returns the state as one word, for lists. */
@@ -197,15 +220,31 @@ public record Erasure(
 
     /** Records a request to lift the suppression, or its decision; null to withdraw it. */
     public Erasure lifting(@Nullable Lift request) {
-        return marked(request, restored);
+        return marked(request, restored, requester, attestations);
     }
 
     /** Records that a backup has restored what the erasure deleted in the home. */
     public Erasure undone(Instant when) {
-        return marked(lift, when);
+        return marked(lift, when, requester, attestations);
     }
 
-    private Erasure marked(@Nullable Lift request, @Nullable Instant undone) {
+    /** Records the {@link #requester}. */
+    public Erasure requestedBy(String user) {
+        return marked(lift, restored, user, attestations);
+    }
+
+    /** Adds an attestation, which replaces an earlier one for its place. */
+    public Erasure attested(Attestation added) {
+        Stream<Attestation> others =
+                attestations.stream().filter(it -> !it.place().equals(added.place()));
+        return marked(lift, restored, requester, Stream.concat(others, Stream.of(added)).toList());
+    }
+
+    private Erasure marked(
+            @Nullable Lift request,
+            @Nullable Instant undone,
+            String user,
+            List<Attestation> attested) {
         return new Erasure(
                 id,
                 herd,
@@ -222,7 +261,9 @@ public record Erasure(
                 finished,
                 compared,
                 request,
-                undone);
+                undone,
+                user,
+                attested);
     }
 
     private Erasure leaving(List<Left> others, @Nullable Instant end) {
@@ -242,7 +283,9 @@ public record Erasure(
                 end,
                 compared,
                 lift,
-                restored);
+                restored,
+                requester,
+                attestations);
     }
 
     private Erasure with(
@@ -252,7 +295,23 @@ public record Erasure(
             List<Removal> lost,
             List<Deleted> gone) {
         return new Erasure(
-                id, herd, subject, askedBy, asked, rows, by, when, copies, lost, gone, left, null,
-                compared, lift, restored);
+                id,
+                herd,
+                subject,
+                askedBy,
+                asked,
+                rows,
+                by,
+                when,
+                copies,
+                lost,
+                gone,
+                left,
+                null,
+                compared,
+                lift,
+                restored,
+                requester,
+                attestations);
     }
 }

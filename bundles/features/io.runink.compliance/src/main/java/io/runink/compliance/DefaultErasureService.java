@@ -80,6 +80,11 @@ public final class DefaultErasureService implements ErasureService, ForwardingSe
     }
 
     @Override
+    public AttestedErasure attest(Caller caller, AttestationQuery query) {
+        return requests(caller).attest(query);
+    }
+
+    @Override
     public RejectedErasure reject(Caller caller, ErasureId id) {
         return requests(caller).reject(id.erasure());
     }

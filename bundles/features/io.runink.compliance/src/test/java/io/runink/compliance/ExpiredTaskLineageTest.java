@@ -8,7 +8,7 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
-import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.PersonalDatasets;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetUpdate;
@@ -23,7 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,23 +47,19 @@ final class ExpiredTaskLineageTest {
             delimiter = '|',
             textBlock =
                     """
-                    Fill a                                   | false
-                    Fill a expired                           | true
-                    Fill a expired public                    | false
-                    Fill typo failed; Fill a                 | false
-                    Fill a expired; Fill typo failed; Fill a | false
-                    Fill a expired; Fill typo failed; Fill b | true
-                    Fill a; Fill b                           | false
-                    Fill a expired; Fill a                   | false
-                    Fill a expired; Fill b                   | true
-                    Fill a expired public; Fill b            | false
-                    Fill a expired; Fill b expired; Fill b   | true
-                    Fill a expired; Fill b; Fill a           | false
-                    Fill a expired; Other a; Fill b          | false
-                    Other a; Fill a expired; Fill b          | true
+                    Fill a                                   | a
+                    Fill a expired                           | a
+                    Fill a expired public                    |
+                    Fill typo failed; Fill a                 | a typo
+                    Fill a; Fill b                           | a b
+                    Fill a expired; Fill a                   | a
+                    Fill a expired; Fill a public            | a
+                    Fill a expired; Fill b                   | a b
+                    Fill a expired public; Fill b            | b
+                    Fill a expired; Other a public; Fill b   | a b
                     """)
-    void aTaskIsMissingWhileNoLineageCoversOneOfItsTables(
-            String runs, boolean missing, @TempDir Path root) throws IOException {
+    void theScopeHasEveryTableToWhichPersonalDataWasWritten(
+            String runs, @Nullable String tables, @TempDir Path root) throws IOException {
         ComplianceFixture bench = new ComplianceFixture(root);
         bench.store();
         bench.pipeline("csv://out.csv");
@@ -73,8 +72,12 @@ final class ExpiredTaskLineageTest {
                         new DatasetUpdate.Imported())
                 .forEach(it -> bench.barn.submit(it.command()));
 
-        assertThat(VisiblePipelines.of(bench.context(), bench.lineage(), "").missing())
-                .isEqualTo(missing ? List.of("inn/Fill") : List.of());
+        assertThat(
+                        PersonalDatasets.of(bench.context(), "").uris().stream()
+                                .map(it -> it.replace(DATABASE, ""))
+                                .sorted()
+                                .collect(Collectors.joining(" ")))
+                .isEqualTo(Objects.toString(tables, ""));
     }
 
     private void run(ComplianceFixture bench, List<String> words) throws IOException {

@@ -24,8 +24,10 @@ import io.runink.api.task.TaskPart;
 import io.runink.compliance.cluster.OutputErasure;
 import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.CopiedKeys;
-import io.runink.compliance.pipeline.PersonalOutputs;
+import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Proof;
+import io.runink.compliance.proof.Searches;
 import io.runink.json.Json;
 import io.runink.service.compliance.PersonalDataReport;
 import io.runink.servicekit.context.DagStore;
@@ -219,7 +221,23 @@ final class PartLabelsTest {
 
     private Map<String, String> unsearched() {
         VisiblePipelines all = VisiblePipelines.of(bench.context(), bench.lineage(), "");
-        return new PersonalOutputs(bench.context(), all).afterSearching(all.list()).unchecked();
+        Searches none = new Searches(bench.context());
+        Map<String, String> gaps =
+                new Proof(
+                                bench.context(),
+                                all,
+                                SubjectKey.of("ada", "", List.of()),
+                                none,
+                                "",
+                                List.of())
+                        .open()
+                        .unsearched();
+        // Only the tables after the load are of interest, and no search has covered anything.
+        gaps.keySet()
+                .removeIf(it ->
+                        !(it.startsWith(NAME) || it.startsWith("the tables"))
+                                || it.equals(NAME + "guests"));
+        return gaps;
     }
 
     @Test

@@ -13,10 +13,13 @@ import io.runink.service.compliance.ComplianceService.EvidenceCheck;
 import io.runink.service.compliance.ComplianceService.VerifiedEvidence;
 import io.runink.service.compliance.ErasureList;
 import io.runink.service.compliance.ErasureList.ErasureSummary;
+import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.ErasureService.ErasureId;
 import io.runink.service.compliance.ErasureService.ErasureQuery;
+import io.runink.servicekit.file.AtomicFile;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -158,6 +161,12 @@ public final class ComplianceCommand {
                         "Request approval from a second user. Approval deletes the data that"
                                 + " Runink is allowed to delete.")
         boolean request;
+
+        @Option(
+                names = "--page",
+                paramLabel = "FILE",
+                description = "With --certify, also write the result as a printable HTML page.")
+        String page = "";
     }
 
     @Command(
@@ -183,10 +192,16 @@ public final class ComplianceCommand {
         var query =
                 new ErasureQuery(
                         person.query(session, scope.herd), erasure.certify, erasure.request);
-        return target.respond(
-                session,
-                erasureService().plan(session.caller(), query),
-                it -> erasureScreen.plan(it, query.subject()));
+        if (!erasure.page.isEmpty() && !erasure.certify) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "'--page' requires '--certify'", "add '--certify', or omit '--page'");
+        }
+        ErasurePlan plan = erasureService().plan(session.caller(), query);
+        if (!erasure.page.isEmpty()) {
+            AtomicFile.write(
+                    session.folders().file(erasure.page), erasure.page, CertificatePage.of(plan));
+        }
+        return target.respond(session, plan, it -> erasureScreen.plan(it, query.subject()));
     }
 
     @Command(
@@ -331,12 +346,54 @@ public final class ComplianceCommand {
 
     @Command(
             name = "attest",
-            description = "Attest which run wrote a file, provided that the file is unchanged.",
-            footer = "  runi compliance attest out/sales.csv --out attestation.json")
+            description = {
+                "Attest which run wrote a file, provided that the file is unchanged.",
+                "",
+                "With --erasure, state instead that datasets have no data of an erased person."
+                        + " A user other than the requester must do that."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  runi compliance attest out/sales.csv --out attestation.json",
+                "  runi compliance attest kafka://mq:9092/users --erasure 5f3a9c1e77b0"
+                        + " --reason deleted"
+            })
     int attest(
             @Mixin StandardOptions standard,
             @Mixin EvidenceOption target,
-            @Parameters(paramLabel = "FILE", description = "Output file of a run.") String file) {
+            @Option(
+                            names = "--erasure",
+                            paramLabel = "ID",
+                            defaultValue = "",
+                            description = "The erasure whose gaps you close.")
+                    String erasure,
+            @Option(
+                            names = "--reason",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "How you know that the data is gone.")
+                    String reason,
+            @Parameters(
+                            paramLabel = "FILE",
+                            arity = "1..*",
+                            description =
+                                    "Output file of a run; with --erasure, the gaps that"
+                                            + " 'erase --certify' names.")
+                    List<String> files) {
+        if (!erasure.isEmpty() && target.out.isEmpty()) {
+            var attested =
+                    erasureService()
+                            .attest(
+                                    session.caller(),
+                                    new ErasureService.AttestationQuery(erasure, files, reason));
+            return print(attested, () -> erasureScreen.attested(erasure, files));
+        }
+        if (!erasure.isEmpty() || !reason.isEmpty() || files.size() > 1) {
+            throw ServiceError.WRONG_USAGE.exception(
+                    "the arguments for a file and those for an erasure exclude each other",
+                    "specify one file, or use '--erasure' and '--reason' without '--out'");
+        }
+        String file = files.getFirst();
         var request = new AttestationRequest(session.folders().input(file));
         return target.respond(
                 session,

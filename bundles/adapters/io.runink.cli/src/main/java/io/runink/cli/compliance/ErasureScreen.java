@@ -3,6 +3,7 @@ package io.runink.cli.compliance;
 import io.runink.api.lineage.DatasetName;
 import io.runink.cli.command.Session;
 import io.runink.cli.console.Table;
+import io.runink.service.compliance.DatasetEvidence;
 import io.runink.service.compliance.ErasureCertificate;
 import io.runink.service.compliance.ErasureCertificate.RemainingData;
 import io.runink.service.compliance.ErasureList;
@@ -15,6 +16,11 @@ import io.runink.service.compliance.PersonReport;
 import io.runink.service.compliance.PersonReport.LocationKind;
 import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.compliance.SignedReport;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -90,6 +96,9 @@ final class ErasureScreen {
             }
             out.print(table);
         }
+        if (plan.certify()) {
+            evidence(plan);
+        }
         extent(plan, plan.compared(), plan.searched());
         Map<String, String> others = new TreeMap<>(plan.assumed());
         for (ErasureTarget it : plan.places()) {
@@ -110,6 +119,49 @@ final class ErasureScreen {
             out.line("The erasure is not certified, because the search is incomplete.");
         }
         out.missing(plan);
+        if (plan.certify()) {
+            remedies(plan.remedies().values());
+        }
+    }
+
+    private void evidence(ErasurePlan plan) {
+        Table table = new Table("PLACE", "EVIDENCE", "DETAIL");
+        for (DatasetEvidence it : plan.datasets()) {
+            String place =
+                    it.dataset().startsWith("file:")
+                            ? out.shown(DatasetName.of(Path.of(URI.create(it.dataset()).getPath())))
+                            : it.dataset();
+            // The reasons for gaps are long, and follow the table.
+            table.row(
+                    place,
+                    it.evidence().text(),
+                    it.evidence() == DatasetEvidence.Kind.NONE ? "-" : detail(it));
+        }
+        out.print(table);
+    }
+
+    static String detail(DatasetEvidence evidence) {
+        Instant at = evidence.attested();
+        return evidence.detail()
+                + (at == null
+                        ? ""
+                        : " (" + evidence.attestedBy() + ", " + ReportScreen.minute(at) + ")");
+    }
+
+    /** A refresh comes first, because it can void an attestation. */
+    private void remedies(Collection<String> commands) {
+        if (!commands.isEmpty()) {
+            out.line("These commands close the gaps. Attest a place only if the data is gone.");
+            commands.stream()
+                    .distinct()
+                    .sorted(Comparator.comparing((String it) -> it.contains(" attest ")))
+                    .forEach(it -> out.line("  " + it));
+        }
+    }
+
+    void attested(String erasure, List<String> places) {
+        places.forEach(it -> out.line("Attested for erasure " + erasure + ": " + it));
+        out.line("Certify the erasure again with 'runi compliance erase - --certify'.");
     }
 
     private void assumed(Map<String, String> reasons) {
@@ -197,6 +249,12 @@ final class ErasureScreen {
                         it.why());
             }
             out.print(left);
+        }
+        if (certificate.finished() != null
+                && certificate.left().stream().anyMatch(it -> it.rows() == null)) {
+            out.line(
+                    "Rebuild what derives from the person's rows: runi refresh --herd "
+                            + certificate.herd());
         }
         if (certificate.finished() == null) {
             out.line(

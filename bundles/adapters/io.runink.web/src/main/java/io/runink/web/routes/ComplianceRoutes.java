@@ -101,6 +101,16 @@ final class ComplianceRoutes {
                                     ErasureId.class,
                                     ErasureCertificate.class),
                     ERASURES.post(
+                                    "compliance/erasures/{erasure}/attest",
+                                    "attestErasure",
+                                    "Attest that places have no data of an erased person")
+                            .accepts("places*", "reason*")
+                            .calls(
+                                    SECRET_WRITE,
+                                    ErasureService::attest,
+                                    ErasureService.AttestationQuery.class,
+                                    ErasureService.AttestedErasure.class),
+                    ERASURES.post(
                                     "compliance/erasures/{erasure}/reject",
                                     "rejectErasure",
                                     "Reject an erasure request")

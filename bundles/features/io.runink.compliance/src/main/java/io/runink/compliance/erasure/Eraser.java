@@ -19,6 +19,8 @@ import io.runink.compliance.pipeline.ErasedDatasets;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Coverage;
+import io.runink.dataset.Dataset;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
@@ -108,8 +110,9 @@ final class Eraser {
      * has reached every node.
      *
      * @param before the runs that had completed before the pipelines were listed
+     * @param earlier the person's other erasures whose suppression is active
      */
-    Erasure run(Set<String> before) {
+    Erasure run(Set<String> before, List<Erasure> earlier) {
         try {
             // An interrupted attempt may have deleted rows, and may have left staged copies.
             changes.found(
@@ -137,7 +140,7 @@ final class Eraser {
             goldens(words, search);
             texts(words);
             profiles();
-            List<Erasure.Left> left = left(tables(rows));
+            List<Erasure.Left> left = left(tables(rows), earlier);
             ConcurrentRuns.requireNoNewRuns(context.barn().image(), all, before);
             List<Erasure.Left> open =
                     new ErasureStore(context.replica())
@@ -191,11 +194,15 @@ final class Eraser {
                 .toList();
     }
 
-    private List<Erasure.Left> left(TableFindings tables) throws IOException {
+    private List<Erasure.Left> left(TableFindings tables, List<Erasure> earlier)
+            throws IOException {
         SubjectRows rows = tables.into(find());
+        new KeyInNames(context, key, rows.searches()).inRunRecords(erasure.herd());
+        SearchOutcome outcome = rows.outcome(earlier);
+        Set<Dataset> unproven = outcome.proof().open().outdated();
         changes.found(erasable(rows));
-        changes.unsearched(rows.unsearched().keySet(), context.plugins().schemes());
-        changes.finish(key, erasable(rows), rows.unsearched().keySet());
+        changes.unproven(unproven);
+        changes.finish(key, erasable(rows), outcome.unsearched().keySet(), unproven);
         boolean held = rows.locations().stream().anyMatch(it -> !it.held().isEmpty());
         deleted(
                 new PrintedOutput(context, all)
@@ -213,16 +220,20 @@ final class Eraser {
         for (Location it : rows.datasets()) {
             left.add(new RemainingRows(key, it).left(tables.blocked(it) + files.failure(it)));
         }
-        rows.unsearched()
+        outcome.unsearched()
                 .forEach((dataset, why) -> {
-                    String condition = rows.conditions().getOrDefault(dataset, "");
+                    String condition = outcome.conditions().getOrDefault(dataset, "");
                     left.add(new Erasure.Left(dataset, 0, List.of(), why, condition));
                 });
-        UnsearchedDatasets.inRecords(context, key, erasure.herd())
-                .forEach((place, why) -> left.add(Erasure.Left.unsearched(place, why)));
         // Stored, because this erasure has not covered them even if they become available later.
-        all.missing()
+        outcome.proof()
+                .open()
+                .missing()
                 .forEach(it -> left.add(Erasure.Left.unsearched(it, SignedReport.WHY_MISSING)));
+        // A certificate without remaining data says that none exists.
+        if (left.isEmpty() && !(outcome.proof().verdict() instanceof Coverage.Complete)) {
+            throw new IllegalStateException("the erasure has no proof, but reports no gap");
+        }
         return left;
     }
 

@@ -17,6 +17,9 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.UnreadChanges;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Coverage;
+import io.runink.compliance.proof.Proof;
+import io.runink.compliance.proof.Searches;
 import io.runink.compliance.report.Decisions;
 import io.runink.compliance.report.EvidenceSigner;
 import io.runink.service.ServiceError;
@@ -34,6 +37,7 @@ import io.runink.servicekit.context.ServiceContext;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.support.home.FileKind;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reports where a person's data is, and how to erase it. */
 public record ErasurePlanner(
@@ -100,6 +105,11 @@ public record ErasurePlanner(
                 .toList();
     }
 
+    /** Returns the person's finished erasures whose suppression is active, oldest first. */
+    private List<Erasure> finished(SubjectKey key) {
+        return Suppressions.inForce(context, decisions, erasures(key));
+    }
+
     private boolean suppresses(ErasureRequests requests, String herd, SubjectKey key) {
         return erasures(key).stream()
                 .filter(it -> it.herd().equals(herd))
@@ -122,6 +132,9 @@ public record ErasurePlanner(
         SubjectKey key =
                 SubjectKinds.select(key(value, query.column(), all), query.subjects(), all);
         SubjectRows rows = rows(key, query.herd(), all);
+        SearchOutcome outcome = rows.outcome(finished(key));
+        // They have no rows, so only an erasure searches them.
+        outcome.unsearched().remove(Searches.RUN_RECORDS);
         String subject = digest(key);
         List<PersonLocation> locations = rows.datasets().stream().map(Location::location).toList();
         return new EvidenceSigner(decisions)
@@ -133,23 +146,13 @@ public record ErasurePlanner(
                                         locations,
                                         key.describe(rows.compared()),
                                         rows.searched(),
-                                        rows.unsearched(),
-                                        all.missing(),
+                                        outcome.unsearched(),
+                                        outcome.proof().open().missing(),
                                         evidence));
     }
 
     private TargetState state(Location location) {
-        if (!location.held().isEmpty()) {
-            return TargetState.HELD;
-        }
-        PipelineRun by = location.by();
-        return by != null
-                        && location.node() instanceof Node.Sink sink
-                        && location.clear().isEmpty()
-                        && !OutputColumns.of(context.plugins(), context.platformBarn(), by, sink)
-                                .identify()
-                ? TargetState.PSEUDONYMISED
-                : TargetState.ERASABLE;
+        return location.state(context);
     }
 
     private Map<String, String> assumed(List<Location> locations, VisiblePipelines all) {
@@ -193,54 +196,62 @@ public record ErasurePlanner(
                 query.request()
                         ? requests.request(all, person.herd(), key, kinds, subject, rows)
                         : null;
+        TextGaps text = new TextGaps(context, datasets, all, key);
+        UnreadChanges changes =
+                UnreadChanges.of(context, all, key, it -> suppresses(requests, it, key));
+        (query.certify() ? text.unresolved(erasures(key)) : text.current())
+                .forEach(rows.searches()::failedElsewhere);
+        changes.gaps().forEach(rows.searches()::unreached);
+        new KeyInNames(context, key, rows.searches()).inRunRecords(person.herd());
+        SearchOutcome outcome = rows.outcome(finished(key));
+        Map<String, String> assumed = assumed(rows.datasets(), all);
+        assumed.putAll(changes.assumed());
+        if (query.certify()) {
+            assumed.putAll(text.assumed(erasures(key), outcome.unsearched().keySet()));
+        } else {
+            // The approval that a plan leads to resolves these.
+            outcome.unsearched().keySet().removeAll(changes.gaps().keySet());
+        }
+        return signed(key, rows, outcome, assumed, id, query.certify());
+    }
+
+    private ErasurePlan signed(
+            SubjectKey key,
+            SubjectRows rows,
+            SearchOutcome outcome,
+            Map<String, String> assumed,
+            @Nullable String request,
+            boolean certify) {
         List<ErasureTarget> targets = rows.datasets().stream().map(it -> target(it, key)).toList();
         Map<String, Long> counts = new TreeMap<>();
         Stream.of(TargetState.values()).forEach(it -> counts.put(it.text(), 0L));
         targets.forEach(it -> counts.merge(it.state().text(), (long) it.rows(), Long::sum));
-        List<String> steps =
-                steps(key, rows.datasets(), rows.conditions(), rows.found()::reloadedBy);
-        TextGaps text = new TextGaps(context, datasets, all, key);
-        Map<String, String> unsearched = unsearched(rows, text, query);
-        Map<String, String> assumed = assumed(rows.datasets(), all);
-        UnreadChanges changes =
-                UnreadChanges.of(context, all, key, it -> suppresses(requests, it, key));
-        assumed.putAll(changes.assumed());
-        if (query.certify()) {
-            assumed.putAll(text.assumed(erasures(key), unsearched.keySet()));
-            unsearched.putAll(changes.gaps());
-        }
-        boolean erased =
-                counts.getOrDefault(TargetState.ERASABLE.text(), 0L) == 0
-                        && rows.complete()
-                        && changes.gaps().isEmpty()
-                        && unsearched.isEmpty();
-        return new EvidenceSigner(decisions)
-                .sign(
-                        query.certify() ? "erased" : "erase",
-                        evidence ->
-                                new ErasurePlan(
-                                        subject,
-                                        counts,
-                                        targets,
-                                        steps,
-                                        key.describe(rows.compared()),
-                                        rows.searched(),
-                                        unsearched,
-                                        all.missing(),
-                                        assumed,
-                                        erased,
-                                        id,
-                                        query.certify(),
-                                        evidence));
-    }
-
-    private Map<String, String> unsearched(SubjectRows rows, TextGaps text, ErasureQuery query) {
-        Map<String, String> gaps =
-                new TreeMap<>(
-                        query.certify() ? text.unresolved(erasures(text.key())) : text.current());
-        gaps.putAll(rows.unsearched());
-        gaps.putAll(UnsearchedDatasets.inRecords(context, text.key(), query.subject().herd()));
-        return gaps;
+        Proof proof = outcome.proof();
+        ErasurePlan plan =
+                new ErasurePlan(
+                        digest(key),
+                        counts,
+                        targets,
+                        steps(key, rows.datasets(), outcome.conditions(), rows.found()::reloadedBy),
+                        key.describe(rows.compared()),
+                        rows.searched(),
+                        outcome.unsearched(),
+                        proof.open().missing(),
+                        assumed,
+                        proof.datasets(),
+                        proof.open().remedies(),
+                        Instant.now(),
+                        proof.recordsSince().orElse(null),
+                        proof.verdict() instanceof Coverage.Complete,
+                        request,
+                        certify,
+                        EvidenceSigner.UNSIGNED);
+        EvidenceSigner signer = new EvidenceSigner(decisions);
+        String question = certify ? "erased" : "erase";
+        return switch (proof.verdict()) {
+            case Coverage.Complete complete -> signer.certify(complete, question, plan::with);
+            case Coverage.Gaps _ -> signer.sign(question, plan::with);
+        };
     }
 
     private ErasureTarget target(Location location, SubjectKey key) {

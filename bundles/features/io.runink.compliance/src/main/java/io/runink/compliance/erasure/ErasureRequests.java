@@ -13,6 +13,7 @@ import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Attestations;
 import io.runink.compliance.report.Decisions;
 import io.runink.compliance.report.EvidenceSigner;
 import io.runink.json.Json;
@@ -24,10 +25,12 @@ import io.runink.service.compliance.ErasureCertificate.RewrittenFile;
 import io.runink.service.compliance.ErasureList;
 import io.runink.service.compliance.ErasureList.ErasureState;
 import io.runink.service.compliance.ErasureList.ErasureSummary;
+import io.runink.service.compliance.ErasureService;
 import io.runink.service.compliance.ErasureService.RejectedErasure;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.spi.connector.ColumnNames;
 import io.runink.support.home.FileKind;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Manages erasure requests. A second user approves a request, which performs it. Until then the
@@ -61,6 +65,11 @@ public record ErasureRequests(
     /** Returns a user's name as it appears in the decision log. */
     String digest(Principal who) {
         return who.kind() == Principal.Kind.OWNER ? who.name() : decisions.log().digest(who.name());
+    }
+
+    /** Policies ignore the case of an address, so another spelling is not another user. */
+    String requester() {
+        return decisions.log().digest(context.who().toString().toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -101,14 +110,15 @@ public record ErasureRequests(
         String id = newId();
         Erasure request =
                 Erasure.request(
-                        id,
-                        herd,
-                        subject,
-                        digest(context.who()),
-                        rows.positions().stream()
-                                .map(it -> new Erasure.Position(it.file(), it.line()))
-                                .toList(),
-                        key.describe(rows.compared()));
+                                id,
+                                herd,
+                                subject,
+                                digest(context.who()),
+                                rows.positions().stream()
+                                        .map(it -> new Erasure.Position(it.file(), it.line()))
+                                        .toList(),
+                                key.describe(rows.compared()))
+                        .requestedBy(requester());
         // A request changes no rows, so it waits only for this node.
         synchronized (ErasureLock.LOCAL) {
             cleanUp(herd);
@@ -199,7 +209,9 @@ public record ErasureRequests(
     }
 
     private boolean askedByCaller(Erasure it) {
-        return !context.ownerOnly() && it.askedBy().equals(digest(context.who()));
+        return !context.ownerOnly()
+                && (it.askedBy().equals(digest(context.who()))
+                        || it.requester().equals(requester()));
     }
 
     private static ErasureState state(Erasure erasure, List<Erasure> all) {
@@ -250,12 +262,68 @@ public record ErasureRequests(
         return new RejectedErasure(id);
     }
 
+    /** Stores a second user's statement that places have no data of the person. */
+    public ErasureService.AttestedErasure attest(ErasureService.AttestationQuery query) {
+        String herd = find(query.erasure()).herd();
+        context.require(Action.SECRET_WRITE, herd);
+        context.require(Action.RUN_RELEASE, herd);
+        return ErasureLock.holding(
+                context.files(), context.platformBarn(), approval.link(), _ -> attested(query));
+    }
+
+    private ErasureService.AttestedErasure attested(ErasureService.AttestationQuery query) {
+        Erasure erasure = find(query.erasure());
+        if (askedByCaller(erasure)) {
+            throw own(erasure, "attest");
+        }
+        if (Suppressions.inForce(context, decisions, List.of(erasure)).isEmpty()
+                || query.places().isEmpty()) {
+            throw ComplianceError.BAD_ATTESTATION.exception(
+                    query.places().isEmpty()
+                            ? "no place is specified"
+                            : "erasure '" + erasure.id() + "' is not finished and in force",
+                    "approve an erasure, then copy the command that its certification prints");
+        }
+        List<String> prefixes =
+                Stream.concat(
+                                Stream.of(""),
+                                erasure.compared().stream().map(it -> ColumnNames.fold(it) + "="))
+                        .toList();
+        String reason =
+                Attestations.reason(
+                        query.reason(),
+                        word ->
+                                prefixes.stream()
+                                        .anyMatch(it ->
+                                                decisions
+                                                        .log()
+                                                        .digest(it + word)
+                                                        .equals(erasure.subject())));
+        query.places()
+                .forEach(
+                        new Attestations(
+                                        context,
+                                        VisiblePipelines.of(context, lineage, erasure.herd()),
+                                        erasure)
+                                ::requirePlace);
+        context.requireChange(Action.RUN_RELEASE, erasure.herd(), "attestation:" + erasure.id());
+        Erasure next = erasure;
+        for (String place : query.places()) {
+            next =
+                    next.attested(
+                            new Erasure.Attestation(
+                                    place, reason, digest(context.who()), Instant.now()));
+        }
+        return new ErasureService.AttestedErasure(
+                erasure.id(), erasures().save(next).attestations());
+    }
+
     /** Performs an erasure, and certifies what was deleted and what remains. Idempotent. */
     public ErasureCertificate approve(String id) {
         // A refused approval must neither take the lock nor interrupt continuous runs.
         Erasure erasure = find(id);
         if (erasure.finished() == null && erasure.approved() == null && askedByCaller(erasure)) {
-            throw own(erasure);
+            throw own(erasure, "approve");
         }
         return ErasureLock.holding(
                 context.files(),
@@ -288,7 +356,7 @@ public record ErasureRequests(
         // Policies ignore the case of an address, so another spelling is not another user.
         boolean requester = held.by().equalsIgnoreCase(context.who().toString());
         if (erasure.approved() == null && !context.ownerOnly() && requester) {
-            throw own(erasure);
+            throw own(erasure, "approve");
         }
         context.requireChange(Action.RUN_RELEASE, erasure.herd(), "erasure:" + id);
         SubjectKey key = ErasurePlanner.key(held.key(), held.column(), all);
@@ -305,7 +373,14 @@ public record ErasureRequests(
                                 key.among(held.subjects()),
                                 approved,
                                 fence)
-                        .run(before);
+                        .run(
+                                before,
+                                Suppressions.inForce(
+                                        context,
+                                        decisions,
+                                        erasures().all().stream()
+                                                .filter(approved::samePerson)
+                                                .toList()));
         if (done.finished() != null) {
             deleteKey(done);
         }
@@ -335,12 +410,12 @@ public record ErasureRequests(
         }
     }
 
-    private RuntimeException own(Erasure erasure) {
+    private RuntimeException own(Erasure erasure, String action) {
         return context.denied(
                 Action.RUN_RELEASE.text(),
                 erasure.herd(),
                 ComplianceError.ERASURE_OWN.exception(
-                        "you requested this erasure, so another user must approve it",
+                        "you requested this erasure, so another user must " + action + " it",
                         "ask a user with the 'secret.write' and 'run.release' permissions in its"
                                 + " herd"));
     }

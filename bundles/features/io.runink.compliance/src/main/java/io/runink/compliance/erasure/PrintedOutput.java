@@ -10,10 +10,10 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.file.TextRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PartOutputs;
-import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.PersonalDatasets;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.ErasureLog;
 import io.runink.service.run.RunPurpose;
@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +56,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
 
     /** Returns the assumption of a plan by location; empty if nothing was printed. */
     Map<String, String> assumption() {
-        Set<String> tasks = new PersonalOutputs(context, pipelines).partReaders();
+        Set<String> tasks = partReaders();
         boolean printed =
                 printing().anyMatch(it -> tasks.contains(PartOutputs.pipeline(it)) || personal(it));
         return printed
@@ -101,7 +102,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
     Erasure.Deleted eraseQuoted(
             String herd, boolean held, Consumer<Erasure.Left> left, Consumer<String> unreached)
             throws IOException {
-        Set<String> tasks = new PersonalOutputs(context, pipelines).partReaders();
+        Set<String> tasks = partReaders();
         List<RunRecord> runs =
                 tasks.isEmpty()
                         ? List.of()
@@ -163,6 +164,13 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                         ? runs.latestOfEach().stream()
                         : runs.find(logged()).filter(it -> !files(it).isEmpty()))
                 .filter(it -> herds.contains(it.herd()) && RunPurpose.of(it) != RunPurpose.TRIAL);
+    }
+
+    private Set<String> partReaders() {
+        return pipelines.herds().stream()
+                .flatMap(it ->
+                        PersonalDatasets.of(context, it).partReaders(pipelines.parts()).stream())
+                .collect(Collectors.toSet());
     }
 
     private boolean personal(RunRecord run) {

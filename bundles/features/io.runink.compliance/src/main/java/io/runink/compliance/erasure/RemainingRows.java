@@ -25,7 +25,9 @@ record RemainingRows(SubjectKey key, Location location) {
     String why() {
         PipelineRun by = location.by();
         if (!location.held().isEmpty()) {
-            return "held: " + location.held() + preserve(location).map(it -> "; " + it).orElse("");
+            return Erasure.Left.HELD
+                    + location.held()
+                    + preserve(location).map(it -> "; " + it).orElse("");
         }
         if (by == null) {
             return owner(location) + " must delete them";

@@ -9,6 +9,7 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Searches;
 import io.runink.service.preview.RowSearch;
 import io.runink.servicekit.context.ServiceContext;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.util.function.Predicate;
 /**
  * Searches the current content of sources.
  *
- * @param unsearched receives the gaps, by dataset
  * @param compared receives the names of the compared columns
  * @param results by run and source, so that one search sees one state of each source
  */
@@ -32,21 +32,21 @@ record SourceSearch(
         ServiceContext context,
         KeySearch search,
         SubjectLocations locations,
-        Map<String, String> unsearched,
+        Searches searches,
         Set<String> compared,
         Map<List<Object>, KeySearch.Result> results) {
 
     /** Records and returns the person's rows; empty if the source does not consist of files. */
     Optional<Set<RowSearch.Found>> find(PipelineRun by, Node.Source source, List<Field> keys) {
-        String dataset = by.dataset(context, source).uri();
         if (!search.canRead(by, source)) {
-            unsearched.put(
-                    dataset,
+            searches.failed(
+                    by,
+                    source,
                     "it is in an external system: query it for the rows where "
                             + SubjectKey.condition(keys));
             return Optional.empty();
         }
-        Set<RowSearch.Found> found = rows(result(by, source, keys), dataset, keys);
+        Set<RowSearch.Found> found = rows(result(by, source, keys), by, source, keys);
         locations.source(by, source, keys, found);
         return Optional.of(found);
     }
@@ -56,7 +56,9 @@ record SourceSearch(
         Set<RowSearch.Found> certain = new LinkedHashSet<>();
         for (OtherSource it : pipelines.others()) {
             List<Field> keys = search.key().columns(it.by().contract(it.node()));
-            if (it.selectable() && !keys.isEmpty() && !removed(it, keys)) {
+            if (it.selectable() && !keys.isEmpty() && removed(it, keys)) {
+                searches.completed(it.by(), it.node(), Searches.Method.KEY, keys);
+            } else if (it.selectable() && !keys.isEmpty()) {
                 find(it.by(), it.node(), keys)
                         .filter(_ -> it.selection() == OtherSource.Selection.CERTAIN)
                         .ifPresent(certain::addAll);
@@ -130,11 +132,18 @@ record SourceSearch(
         return results.computeIfAbsent(id, _ -> search.of(by, source, keys));
     }
 
-    /** Records the columns and gaps of a result, and returns its rows. */
-    Set<RowSearch.Found> rows(KeySearch.Result result, String dataset, List<Field> keys) {
+    /** Records the search of a source or sink by its key columns, and returns its rows. */
+    Set<RowSearch.Found> rows(
+            KeySearch.Result result, PipelineRun by, Node node, List<Field> keys) {
         keys.forEach(it -> compared.add(it.name()));
-        if (!result.gaps().isEmpty()) {
-            unsearched.put(dataset, String.join("; ", result.gaps()));
+        if (result.gaps().isEmpty()) {
+            searches.completed(
+                    by,
+                    node,
+                    node instanceof Node.Source ? Searches.Method.KEY : Searches.Method.OWN_KEY,
+                    keys);
+        } else {
+            searches.failed(by, node, String.join("; ", result.gaps()));
         }
         return result.rows();
     }

@@ -12,6 +12,7 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.PersonReport.LocationKind;
 import io.runink.service.compliance.PersonReport.PersonLocation;
 import io.runink.service.preview.RowSearch;
@@ -70,6 +71,20 @@ final class SubjectLocations {
         /** Returns whether the rows were counted in a table that a pipeline writes. */
         boolean searchedTable() {
             return by != null && !key.isEmpty();
+        }
+
+        ErasurePlan.TargetState state(ServiceContext context) {
+            if (!held.isEmpty()) {
+                return ErasurePlan.TargetState.HELD;
+            }
+            return by != null
+                            && node instanceof Node.Sink sink
+                            && clear.isEmpty()
+                            && !OutputColumns.of(
+                                            context.plugins(), context.platformBarn(), by, sink)
+                                    .identify()
+                    ? ErasurePlan.TargetState.PSEUDONYMISED
+                    : ErasurePlan.TargetState.ERASABLE;
         }
 
         PersonLocation location() {

@@ -5,19 +5,25 @@ import io.runink.api.contract.Contract;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.run.RunReport;
+import io.runink.api.scheme.FileEncoding;
 import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.dependency.QueueServices;
 import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Proof;
+import io.runink.compliance.proof.Searches;
+import io.runink.service.compliance.ErasurePlan;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.preview.RowSearch;
+import io.runink.service.provenance.Erasure;
 import io.runink.service.provenance.RowTracking;
 import io.runink.service.provenance.RowTracking.TrackedRow;
 import io.runink.servicekit.context.ServiceContext;
@@ -37,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the rows of a person. Code in slices searches the key columns; the positions of the matches
@@ -67,8 +74,7 @@ final class SubjectRows {
     private final Set<RowSearch.Found> positions = new LinkedHashSet<>();
     private final SubjectLocations locations;
     private final SourceSearch sources;
-    private final Map<String, String> unsearched = new TreeMap<>();
-    private final Map<String, String> conditions = new TreeMap<>();
+    private final Searches searches;
     private final Set<String> compared = new TreeSet<>();
     private final ClusterSearch.Gaps gaps = new ClusterSearch.Gaps();
 
@@ -88,12 +94,13 @@ final class SubjectRows {
         this.herd = herd;
         this.pipelines = pipelines;
         this.last = pipelines.list();
+        this.searches = new Searches(context);
         this.person = new SubjectValueSearch(context, datasets, key, pipelines.versions());
-        this.earlier = EarlierRuns.of(context, pipelines, key);
+        this.earlier = EarlierRuns.of(context, pipelines);
         this.labels = new RunLabels(context, pipelines);
         this.locations = new SubjectLocations(context, pipelines);
         this.sources =
-                new SourceSearch(context, search, locations, unsearched, compared, new HashMap<>());
+                new SourceSearch(context, search, locations, searches, compared, new HashMap<>());
         this.before = sources.unambiguous(before, pipelines.readers());
     }
 
@@ -115,14 +122,8 @@ final class SubjectRows {
         return positions;
     }
 
-    /** Returns the datasets that were not searched completely, with the reasons. */
-    Map<String, String> unsearched() {
-        return unsearched;
-    }
-
-    /** Returns the conditions that select the person's rows in unsearched external datasets. */
-    Map<String, String> conditions() {
-        return conditions;
+    Searches searches() {
+        return searches;
     }
 
     ClusterSearch.Gaps gaps() {
@@ -144,9 +145,24 @@ final class SubjectRows {
                 delete);
     }
 
-    /** Returns whether the search covered everything. */
-    boolean complete() {
-        return unsearched.isEmpty() && pipelines.missing().isEmpty();
+    /**
+     * Derives the proof. Call once, after the last search.
+     *
+     * @param finished the person's erasures whose suppression is active, oldest first
+     */
+    SearchOutcome outcome(List<Erasure> finished) {
+        for (Location it : locations.all()) {
+            searches.found(
+                    it.dataset(),
+                    it.state(context) == ErasurePlan.TargetState.ERASABLE,
+                    it.by(),
+                    it.node());
+        }
+        return SearchOutcome.of(
+                context,
+                key,
+                pipelines,
+                new Proof(context, pipelines, key, searches, herd, finished));
     }
 
     /** Describes the extent of the search. */
@@ -163,7 +179,9 @@ final class SubjectRows {
         var rejected = new RejectedRows(context, queues, person, positions, pipelines);
         try {
             rejected.queryOtherNodes(herd, all, gaps);
-            List.of(gaps.nodes(), gaps.files()).forEach(unsearched::putAll);
+            gaps.nodes().forEach(searches::unreached);
+            gaps.files().forEach(searches::failedElsewhere);
+            searches.examined(Searches.OTHER_NODES);
             RunInputs inputs = RunInputs.of(context, datasets.erasures(), all, before);
             positions.addAll(before);
             positions.addAll(sources.positions(all));
@@ -176,15 +194,20 @@ final class SubjectRows {
             }
             positions.addAll(sources.findInOthers(pipelines));
             if (locations.all().isEmpty() && key.column().isEmpty()) {
-                all.forEach(it -> unsearched.putAll(search.inOtherColumns(it)));
+                all.forEach(it -> search.inOtherColumns(it).forEach(searches::failedElsewhere));
             }
-            rejected.find(herd, all, locations, unsearched);
-            EarlierRuns.open(context, herd).forEach(unsearched::putIfAbsent);
-            earlier.unsearched().forEach(unsearched::putIfAbsent);
-            PersonalOutputs outputs = new PersonalOutputs(context, pipelines);
-            outputs.afterSearching(all).unchecked().forEach(unsearched::putIfAbsent);
-            new UnsearchedDatasets(context, key, unsearched, conditions).review(pipelines);
-            unsearched.putAll(new UndeclaredKeys(context, datasets.tracking(), search).gaps(all));
+            Map<String, String> unread = new TreeMap<>();
+            rejected.find(herd, all, locations, unread);
+            unread.forEach(searches::failed);
+            searches.examined(Searches.REJECTED_ROWS);
+            Stream.concat(all.stream(), pipelines.earlier().stream()).forEach(this::examineQueue);
+            EarlierRuns.open(context, herd).forEach(searches::unreached);
+            searches.examined(Searches.OPEN_RUNS);
+            earlier.unrecorded().forEach(searches::failed);
+            new KeyInNames(context, key, searches).inDirectories(pipelines);
+            new UndeclaredKeys(context, datasets.tracking(), search)
+                    .gaps(all)
+                    .forEach(searches::failedElsewhere);
         } catch (IOException e) {
             throw AtomicFile.unreadable("a file that may contain the person's rows", e);
         }
@@ -192,8 +215,9 @@ final class SubjectRows {
     }
 
     private void find(PipelineRun by, RunInputs inputs) throws IOException {
+        Map<String, String> uncorrected = new TreeMap<>();
         CorrectedKeys corrected =
-                new CorrectedKeys(context, datasets.tracking(), queues.sealer(), key, unsearched);
+                new CorrectedKeys(context, datasets.tracking(), queues.sealer(), key, uncorrected);
         Set<Node> opaque = new HashSet<>();
         List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
@@ -216,37 +240,100 @@ final class SubjectRows {
                 locations.loaded(by, inputs.files(by, source));
             }
         }
-        if (!EarlierRuns.personal(by.dag())) {
-            for (Node.Sink sink : undeclared) {
-                searchOutput(by, sink, "it has personal data that its contract does not declare");
-            }
-            return;
-        }
+        uncorrected.forEach(searches::failed);
         Optional<List<Path>> changed = inputs.changed(by);
         for (Node.Sink sink : by.sinks().toList()) {
-            DatasetName dataset = by.dataset(context, sink);
-            if (!dataset.local() && !undeclared.contains(sink) && !inputs.reach(by, sink)) {
-                continue;
+            if (EarlierRuns.personal(by.dag())) {
+                if (by.dataset(context, sink).local()
+                        || undeclared.contains(sink)
+                        || inputs.reach(by, sink)) {
+                    examine(by, sink, untraced(by, sink, inputs, changed, opaque), withPerson);
+                }
+            } else if (undeclared.contains(sink)) {
+                searchOutput(by, sink, "it has personal data that its contract does not declare");
+            } else if (untraced(by, sink, inputs, changed, opaque).isEmpty()) {
+                traced(by, sink);
+            } else if (gone(by, sink)) {
+                searches.completed(by, sink, Searches.Method.GONE, List.of());
             }
-            OutputColumns columns =
-                    OutputColumns.of(context.plugins(), context.platformBarn(), by, sink);
-            List<Node.Source> joined =
-                    withPerson.stream().filter(it -> columns.untraceable(it, key)).toList();
-            if (joined.stream().anyMatch(it -> !columns.hasKeyOf(it, key))) {
-                searchOutput(by, sink, List.of(), JOINED);
-            }
-            if (changed.isPresent()) {
-                searchOutput(by, sink, inputs.whyNotFollowed(by, sink, changed.get()));
-            } else if (!Collections.disjoint(by.upstream(sink), opaque)) {
-                searchOutput(by, sink, "it derives from a source that was not searched");
-            } else if (!inputs.followsAll(by, sink)) {
-                searchOutput(by, sink, "it has more rows than can be traced");
-            } else if (!joined.isEmpty()) {
-                searchOutput(by, sink, JOINED);
-            } else if (by.changesValues(sink)
-                    && dataset.local()
-                    && !columns.keys(key, by.dag()).isEmpty()) {
+        }
+    }
+
+    /** Returns why the rows of the inputs cannot be followed to an output, if they cannot. */
+    private static Optional<String> untraced(
+            PipelineRun by,
+            Node.Sink sink,
+            RunInputs inputs,
+            Optional<List<Path>> changed,
+            Set<Node> opaque)
+            throws IOException {
+        if (changed.isPresent()) {
+            return Optional.of(inputs.whyNotFollowed(by, sink, changed.get()));
+        }
+        if (!Collections.disjoint(by.upstream(sink), opaque)) {
+            return Optional.of("it derives from a source that was not searched");
+        }
+        return inputs.followsAll(by, sink)
+                ? Optional.empty()
+                : Optional.of("it has more rows than can be traced");
+    }
+
+    /** Covers an output of a pipeline with personal data. */
+    private void examine(
+            PipelineRun by, Node.Sink sink, Optional<String> untraced, List<Node.Source> withPerson)
+            throws IOException {
+        boolean local = by.dataset(context, sink).local();
+        OutputColumns columns =
+                OutputColumns.of(context.plugins(), context.platformBarn(), by, sink);
+        List<Node.Source> joined =
+                withPerson.stream().filter(it -> columns.untraceable(it, key)).toList();
+        if (joined.stream().anyMatch(it -> !columns.hasKeyOf(it, key))) {
+            searchOutput(by, sink, List.of(), JOINED);
+        }
+        if (untraced.isPresent() || !joined.isEmpty()) {
+            searchOutput(by, sink, untraced.orElse(JOINED));
+        } else {
+            if (by.changesValues(sink) && local && !columns.keys(key, by.dag()).isEmpty()) {
                 searchOutput(by, sink, "it may contain keys that are not in its sources");
+            }
+            traced(by, sink);
+        }
+        if (!local && !EarlierRuns.replaces(context, by, sink)) {
+            searches.failed(
+                    by, sink, "it is in an external system and retains the rows of earlier runs");
+        }
+    }
+
+    /** The index covers only the rows of one run, which must be all that its output has. */
+    private void traced(PipelineRun by, Node.Sink sink) {
+        if (by.dataset(context, sink).local() || EarlierRuns.replaces(context, by, sink)) {
+            searches.completed(by, sink, Searches.Method.TRACE, List.of());
+        }
+    }
+
+    /** Returns whether none of the files remain that a run has written to a sink. */
+    private boolean gone(PipelineRun by, Node.Sink sink) throws IOException {
+        return by.dataset(context, sink).local()
+                && (!(by.remains(context, sink) || locations.isLast(by))
+                        || track(by).present(sink.name()) == 0);
+    }
+
+    /** The search of rejected rows reads only JSON. */
+    private void examineQueue(PipelineRun by) {
+        boolean rejected =
+                Optional.ofNullable(by.run().report())
+                        .map(RunReport::dlq)
+                        .filter(it -> it.rows() > 0)
+                        .isPresent();
+        for (Node.Dlq queue :
+                by.dag().nodes(Node.Dlq.class).filter(it -> it.uri() != null).toList()) {
+            if (FileEncoding.JSON.scheme().equals(by.scheme(queue))
+                    || BucketQueues.directory(by.run()).isPresent()) {
+                searches.completed(by, queue, Searches.Method.QUEUE, List.of());
+            } else if (rejected && EarlierRuns.personal(by.dag())) {
+                searches.failed(by, queue, "only rejected rows in JSON are searched");
+            } else if (!rejected && !queue.appends() && by.dataset(context, queue).local()) {
+                searches.completed(by, queue, Searches.Method.GONE, List.of());
             }
         }
     }
@@ -268,7 +355,7 @@ final class SubjectRows {
             throws IOException {
         Contract contract = by.contract(source);
         List<Field> keys = key.columns(contract);
-        String dataset = by.dataset(context, source).uri();
+
         boolean untraced = !key.masked(contract).isEmpty() && !inputs.followed(by, source);
         if (untraced && search.canRead(by, source) && search.exists(by, source)) {
             // An external system has written these rows, so nothing confirms their masks.
@@ -276,10 +363,14 @@ final class SubjectRows {
                     .filter(it -> !it.isEmpty())
                     .flatMap(it -> sources.find(by, source, it))
                     .ifPresent(found::addAll);
-            unsearched.put(dataset, "its subject key is masked, and its rows cannot be traced");
+            searches.failed(by, source, "its subject key is masked, and its rows cannot be traced");
         }
         if (keys.isEmpty()) {
-            if (key.excludes(contract) || inputs.followed(by, source)) {
+            if (inputs.followed(by, source)) {
+                searches.completed(by, source, Searches.Method.OUTPUTS, List.of());
+                return true;
+            }
+            if (key.excludes(contract)) {
                 return true;
             }
             if (!RunInputs.hasPersons(by, source)) {
@@ -290,8 +381,9 @@ final class SubjectRows {
                         key.column().isEmpty()
                                 ? "subject key"
                                 : "personal column '" + key.column() + "'";
-                unsearched.put(
-                        dataset,
+                searches.failed(
+                        by,
+                        source,
                         key.scope().columns(contract).isEmpty()
                                 ? "it has personal data, but its contract has no " + column
                                 : "its " + column + " is masked, and its rows cannot be traced");
@@ -333,25 +425,27 @@ final class SubjectRows {
         RowTracking.RunTracker run = track(by);
         List<Path> files = run.files(sink.name());
         if (remains && files.size() < run.present(sink.name())) {
-            unsearched.put(
-                    dataset.uri(), "it was modified after run '" + by.run().run() + "' wrote it");
+            searches.failed(
+                    by, sink, "it was modified after run '" + by.run().run() + "' wrote it");
         }
         // Discarded output has no namespace.
         boolean exists = dataset.local() ? !files.isEmpty() : !dataset.namespace().isEmpty();
         if (!exists || !(remains || locations.isLast(by))) {
+            if (dataset.local() || EarlierRuns.replaces(context, by, sink)) {
+                searches.completed(by, sink, Searches.Method.GONE, List.of());
+            }
             return;
         }
         if (keys.isEmpty() && dataset.local() && sink.appends()) {
             // The other files of the directory are from other runs.
-            files.forEach(it -> unsearched.put(DatasetName.of(it).uri(), why));
+            files.forEach(it -> searches.failed(by, sink, DatasetName.of(it).uri(), why));
             return;
         }
         if (keys.isEmpty() || !dataset.local()) {
-            unsearched.put(dataset.uri(), why);
+            searches.failed(by, sink, why);
             return;
         }
-        Set<RowSearch.Found> found =
-                sources.rows(search.written(by, sink, keys), dataset.uri(), keys);
+        Set<RowSearch.Found> found = sources.rows(search.written(by, sink, keys), by, sink, keys);
         for (Path file : files) {
             Set<RowSearch.Found> inFile =
                     found.stream()
@@ -360,8 +454,11 @@ final class SubjectRows {
             List<TrackedRow> rows =
                     inFile.isEmpty() ? List.of() : run.in(file, sink.name(), inFile);
             if (rows.size() < inFile.size()) {
-                unsearched.put(
-                        DatasetName.of(file).uri(), "it was replaced during the search; try again");
+                searches.failed(
+                        by,
+                        sink,
+                        DatasetName.of(file).uri(),
+                        "it was replaced during the search; try again");
             }
             locations.written(by, sink, rows);
         }

@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -119,6 +118,20 @@ public final class Suppressions {
                 .toList();
     }
 
+    /**
+     * Selects the finished erasures whose suppression is active, and that no restore has undone.
+     */
+    static List<Erasure> inForce(ServiceContext context, Decisions decisions, List<Erasure> all) {
+        return all.stream()
+                .filter(it ->
+                        it.approved() != null && it.finished() != null && it.restored() == null)
+                .filter(it ->
+                        read(DigestKey.of(decisions.log(), it.herd()).file(context.kernel().home()))
+                                .erasures()
+                                .contains(it.id()))
+                .toList();
+    }
+
     SuppressionState state(Erasure erasure) {
         Erasure.Lift lift = erasure.lift();
         if (erasure.approved() != null
@@ -132,12 +145,9 @@ public final class Suppressions {
     /** Returns whether the caller requested the lift, and another user must approve it. */
     boolean isOwn(Erasure erasure) {
         Erasure.Lift lift = erasure.lift();
-        return lift != null && !context.ownerOnly() && lift.requester().equals(requester());
-    }
-
-    /** Policies ignore the case of an address, so another spelling is not another user. */
-    private String requester() {
-        return decisions.log().digest(context.who().toString().toLowerCase(Locale.ROOT));
+        return lift != null
+                && !context.ownerOnly()
+                && lift.requester().equals(requests.requester());
     }
 
     /** Stores a request, unless one already awaits approval. */
@@ -163,7 +173,7 @@ public final class Suppressions {
                         Erasure.Lift lift =
                                 new Erasure.Lift(
                                         requests.digest(context.who()),
-                                        requester(),
+                                        requests.requester(),
                                         Instant.now(),
                                         null,
                                         null);

@@ -1,9 +1,11 @@
 package io.runink.compliance.erasure;
 
 import io.runink.api.dag.Node;
+import io.runink.api.plan.ErasureWork;
 import io.runink.api.plan.ErasureWork.Result;
 import io.runink.compliance.erasure.SubjectLocations.Location;
 import io.runink.compliance.erasure.SubjectTables.Table;
+import io.runink.compliance.proof.Searches;
 import io.runink.spi.connector.ColumnNames;
 import java.util.Comparator;
 import java.util.List;
@@ -35,8 +37,7 @@ record TableFindings(Map<Table, Result> results, boolean erased) {
 
     private static void supersede(SubjectRows rows, Table table, Result result) {
         if (table.complete()) {
-            rows.unsearched().remove(table.dataset().uri());
-            rows.conditions().remove(table.dataset().uri());
+            rows.searches().supersede(table.dataset().uri());
         }
         if (table.complete() || result.rows() > 0) {
             rows.locations().removeIf(it -> it.dataset().equals(table.dataset()));
@@ -44,27 +45,31 @@ record TableFindings(Map<Table, Result> results, boolean erased) {
     }
 
     private void report(SubjectRows rows, Table table, Result result) {
-        String uri = table.dataset().uri();
+        Searches searches = rows.searches();
         if (!result.failure().isEmpty()) {
             String what = erased && table.node() instanceof Node.Sink ? "erasure" : "search";
-            add(rows, uri, "the " + what + " failed with " + result.failure());
+            searches.failedFirst(
+                    table.by(), table.node(), "the " + what + " failed with " + result.failure());
             return;
         }
         table.keys().forEach(it -> rows.compared().add(it.column().name()));
-        if (!table.complete()) {
-            rows.unsearched().putIfAbsent(uri, "its key columns may not identify all of its rows");
+        if (table.complete()) {
+            searches.completed(
+                    table.by(),
+                    table.node(),
+                    Searches.Method.EVERY_FORM,
+                    table.keys().stream().map(ErasureWork.Key::column).toList());
+        } else {
+            searches.failed(
+                    table.by(), table.node(), "its key columns may not identify all of its rows");
         }
         if (result.rows() > 0) {
             rows.locations().add(location(rows, table, result));
         }
         // Before the erasure, the table's own rows already show that one is needed.
         if (!result.retained().isEmpty() && (erased || result.rows() == 0)) {
-            add(rows, uri, result.retained());
+            searches.failedFirst(table.by(), table.node(), result.retained());
         }
-    }
-
-    private static void add(SubjectRows rows, String uri, String why) {
-        rows.unsearched().merge(uri, why, (known, more) -> more + "; " + known);
     }
 
     private static Location location(SubjectRows rows, Table table, Result result) {

@@ -2,7 +2,6 @@ package io.runink.compliance.pipeline;
 
 import io.runink.api.command.KernelInfo;
 import io.runink.api.contract.Contract;
-import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DagCompiler;
 import io.runink.api.dag.DatasetFiles;
@@ -14,11 +13,9 @@ import io.runink.api.lineage.DatasetName;
 import io.runink.api.run.Bindings;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.DatasetKind;
 import io.runink.api.table.Tables;
-import io.runink.service.preview.BucketQueues;
 import io.runink.service.run.RunPurpose;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -49,22 +46,20 @@ import org.jspecify.annotations.Nullable;
  * partition, or a file that was appended to a directory.
  *
  * @param runs oldest first
- * @param unsearched the datasets that cannot be searched, with the reasons
+ * @param unrecorded the files whose runs have expired, with the reasons
  */
-public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched) {
-
-    private static final String JSON = "json";
+public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unrecorded) {
 
     /** Matches the names of files that runs append to directories. */
     private static final Pattern RUN = Pattern.compile("([0-9]{8}-[0-9]{6}-[0-9a-z]+)[.-].*");
 
     /** Finds the earlier runs of the pipelines. */
-    public static EarlierRuns of(ServiceContext context, VisiblePipelines all, SubjectKey key) {
+    public static EarlierRuns of(ServiceContext context, VisiblePipelines all) {
         List<PipelineRun> last = all.list();
         PastRuns known = new PastRuns(context);
         RunKeys keys = all.keys(context);
         List<PipelineRun> runs = new ArrayList<>();
-        Map<String, String> unsearched = new TreeMap<>();
+        Map<String, String> unrecorded = new TreeMap<>();
         Map<List<Object>, Optional<Dag>> dags = new HashMap<>();
         Set<DatasetName> produced =
                 last.stream()
@@ -86,7 +81,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                                 : stored(context.kernel(), context.compiler(), run, dags);
                 if (run == null || dag == null) {
                     if (personal(by.dag())) {
-                        unsearched.put(
+                        unrecorded.put(
                                 dataset,
                                 "run %s of '%s' wrote it, but the run's record or DAG has expired"
                                         .formatted(id, by.run().scenario()));
@@ -98,16 +93,15 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
         }
         for (PipelineRun by : all.versions()) {
             if (personal(by.dag())) {
-                rejected(context, by, unsearched);
-                external(context, by, key, produced, unsearched);
-                expired(context, by, produced, unsearched);
+
+                expired(context, by, produced, unrecorded);
             }
         }
 
         runs.sort(
                 Comparator.comparing((PipelineRun it) -> it.run().started())
                         .thenComparing(it -> it.run().run()));
-        return new EarlierRuns(List.copyOf(runs), unsearched);
+        return new EarlierRuns(List.copyOf(runs), unrecorded);
     }
 
     /** Runs of one digest share a DAG only if they had the same connections and parameters. */
@@ -190,49 +184,6 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
         return SubjectScope.possible(contract);
     }
 
-    /** Reports queues in other formats, which are not read. */
-    private static void rejected(
-            ServiceContext context, PipelineRun by, Map<String, String> unsearched) {
-        RunReport report = by.run().report();
-        RunReport.DlqFigures queue = report == null ? null : report.dlq();
-        if (queue != null && queue.rows() > 0 && BucketQueues.directory(by.run()).isEmpty()) {
-            by.dag()
-                    .nodes(Node.Dlq.class)
-                    .filter(it -> it.uri() != null)
-                    .filter(it -> !by.scheme(it).equals(JSON))
-                    .forEach(it ->
-                            unsearched.put(
-                                    by.dataset(context, it).uri(),
-                                    "only rejected rows in JSON are searched"));
-        }
-    }
-
-    /**
-     * Reports external outputs, which retain rows of earlier runs unless each run replaces them.
-     */
-    private static void external(
-            ServiceContext context,
-            PipelineRun by,
-            SubjectKey key,
-            Set<DatasetName> produced,
-            Map<String, String> unsearched) {
-        for (Node.Sink sink : by.sinks().toList()) {
-            DatasetName dataset = by.dataset(context, sink);
-            if (!dataset.local()
-                    && hasPersons(by, sink, context, produced)
-                    && !replaces(context, by, sink)) {
-                List<Field> keys = key.columns(by.contract(sink));
-                unsearched.putIfAbsent(
-                        dataset.uri(),
-                        "it is in an external system and retains the rows of earlier runs"
-                                + (keys.isEmpty()
-                                        ? ""
-                                        : ": query it for the rows where "
-                                                + SubjectKey.condition(keys)));
-            }
-        }
-    }
-
     /**
      * Returns whether a sink is on a path with personal data, unlike most tables of a database.
      *
@@ -256,7 +207,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
     }
 
     /** Returns whether each run replaces the whole dataset, and leaves no older rows. */
-    static boolean replaces(ServiceContext context, PipelineRun by, Node.Sink sink) {
+    public static boolean replaces(ServiceContext context, PipelineRun by, Node.Sink sink) {
         String uri = by.uri(sink);
         List<String> mode = sink.options().getOrDefault("mode", List.of());
         return by.everyUri(context, sink).equals(uri)
@@ -278,7 +229,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
             ServiceContext context,
             PipelineRun by,
             Set<DatasetName> produced,
-            Map<String, String> unsearched) {
+            Map<String, String> unrecorded) {
         for (Node.Sink sink : by.sinks().toList()) {
             List<DatasetName> files =
                     pattern(context, by, sink, by.everyUri(context, sink)).stream()
@@ -287,7 +238,7 @@ public record EarlierRuns(List<PipelineRun> runs, Map<String, String> unsearched
                             .filter(it -> !produced.contains(it))
                             .toList();
             if (!files.isEmpty()) {
-                unsearched.put(
+                unrecorded.put(
                         files.getFirst().uri(),
                         ("the record of the run that wrote it has expired, as for %d other files"
                                         + " of this output")

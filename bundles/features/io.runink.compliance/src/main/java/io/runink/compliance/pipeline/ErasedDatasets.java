@@ -2,7 +2,6 @@ package io.runink.compliance.pipeline;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.TaskNode;
 import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.DatasetOverlap;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,34 +85,8 @@ public final class ErasedDatasets {
         add(more);
     }
 
-    /** Records the outputs of tasks that the erasure could not search. */
-    public void unsearched(Set<String> uris, Schemes schemes) {
-        Set<Dataset> outputs = new HashSet<>();
-        Set<String> tasks = new HashSet<>();
-        all.parts().tables().values().forEach(it -> tasks.add(it.herd()));
-        all.versions().stream()
-                .filter(it -> TaskNode.of(it.dag()).isPresent())
-                .forEach(it -> tasks.add(it.run().herd()));
-        if (tasks.isEmpty()) {
-            return;
-        }
-        DatasetRecords records = DatasetRecords.of(context.platformBarn().image());
-        tasks.stream()
-                .flatMap(records::in)
-                .filter(it -> !it.layers().isEmpty())
-                .map(DatasetRecord::dataset)
-                .filter(it ->
-                        ends.stream()
-                                .noneMatch(end ->
-                                        end.node() instanceof Node.Sink
-                                                && end.dataset().id().equals(it.id())))
-                .filter(it ->
-                        DatasetName.of(it.uri()).stream()
-                                .flatMap(name ->
-                                        Stream.concat(
-                                                Stream.of(name), name.aliases(schemes).stream()))
-                                .anyMatch(name -> uris.contains(name.uri())))
-                .forEach(outputs::add);
+    /** Records the datasets that have no evidence until they are rebuilt. */
+    public void unproven(Set<Dataset> outputs) {
         add(Map.of(Periods.ALL, outputs));
     }
 
@@ -131,7 +103,11 @@ public final class ErasedDatasets {
      *
      * @param remaining the files and tables that may still have rows of the person
      */
-    public void finish(SubjectKey key, Collection<DatasetName> remaining, Set<String> unsearched) {
+    public void finish(
+            SubjectKey key,
+            Collection<DatasetName> remaining,
+            Set<String> unsearched,
+            Set<Dataset> unproven) {
         affected.forEach(
                 (periods, datasets) -> log.record(datasets, periods, Cause.ERASURE, erasure));
         Set<DatasetId> found =
@@ -144,6 +120,9 @@ public final class ErasedDatasets {
                 sinks.stream()
                         .filter(it ->
                                 unsearched.contains(it.name().uri())
+                                        || unproven.stream()
+                                                .anyMatch(other ->
+                                                        other.id().equals(it.dataset().id()))
                                         || remaining.stream()
                                                 .anyMatch(place -> contains(it, place)))
                         .map(it -> it.dataset().id())

@@ -4,6 +4,7 @@ import io.runink.api.command.KernelInfo;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.DatasetLabel.Copies;
 import io.runink.api.lineage.DatasetName;
+import io.runink.api.lineage.DatasetOverlap;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
 import io.runink.api.scheme.Schemes;
@@ -41,8 +42,10 @@ public final class PartOutputs {
      * A table, with the pipeline that last wrote it.
      *
      * @param blind whether a part wrote it without reporting any input
+     * @param replaced whether that run has replaced all of its rows
      */
-    public record Table(DatasetName name, String herd, String pipeline, boolean blind) {}
+    public record Table(
+            DatasetName name, String herd, String pipeline, boolean blind, boolean replaced) {}
 
     private final Schemes schemes;
     private final PartCopies copies;
@@ -147,7 +150,14 @@ public final class PartOutputs {
         Table before = tables.get(uri);
         boolean blind = part.inputs().isEmpty() || (before != null && before.blind());
         DatasetName name = DatasetName.of(uri).orElse(new DatasetName("", uri));
-        tables.put(uri, new Table(name, run.herd(), run.scenario(), blind));
+        tables.put(
+                uri,
+                new Table(
+                        name,
+                        run.herd(),
+                        run.scenario(),
+                        blind,
+                        part.written().orElseThrow().replaced()));
     }
 
     private void readUnrecorded(KernelInfo kernel, String run) {
@@ -164,6 +174,15 @@ public final class PartOutputs {
         return tables;
     }
 
+    /** Returns whether the latest part that has written a table has replaced it. */
+    public boolean replaces(String uri) {
+        String identity = DatasetOverlap.identity(uri, schemes);
+        return tables.entrySet().stream()
+                .anyMatch(it ->
+                        it.getValue().replaced()
+                                && DatasetOverlap.identity(it.getKey(), schemes).equals(identity));
+    }
+
     /** Returns the table that has a URI from {@link #copies}. */
     public Table table(String uri) {
         return Objects.requireNonNull(tables.get(uri));
@@ -177,7 +196,7 @@ public final class PartOutputs {
     /**
      * Returns the {@linkplain #pipeline pipelines} whose parts may have read any of the datasets.
      */
-    Set<String> readers(Set<String> uris) {
+    public Set<String> readers(Set<String> uris) {
         Set<String> found = new TreeSet<>(uris.isEmpty() ? Set.of() : unknown.keySet());
         inputs.forEach((pipeline, read) -> {
             if (read.stream()
@@ -193,7 +212,7 @@ public final class PartOutputs {
      * Returns the URIs of the tables that may derive from datasets. Columns are ignored, because a
      * key or the mere presence of a row can describe a person.
      */
-    Set<String> derivedFrom(Set<String> uris) {
+    public Set<String> derivedFrom(Set<String> uris) {
         Set<String> servers =
                 uris.stream()
                         .flatMap(it -> DatasetName.of(it).stream())
@@ -213,7 +232,7 @@ public final class PartOutputs {
     }
 
     /** Returns the gaps that have no known table, given the URIs of the personal data. */
-    Map<String, String> gaps(Set<String> uris) {
+    public Map<String, String> gaps(Set<String> uris) {
         Map<String, String> gaps = new TreeMap<>();
         unknown.forEach((pipeline, why) -> gaps.put("the tables of '" + pipeline + "'", why));
         unrecorded.forEach((input, run) -> {

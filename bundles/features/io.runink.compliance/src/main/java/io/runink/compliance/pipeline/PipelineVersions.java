@@ -7,23 +7,16 @@ import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.lineage.LineageIndex;
 import io.runink.api.run.RunRecord;
-import io.runink.api.run.RunStatus;
-import io.runink.dataset.Content;
-import io.runink.dataset.DatasetRecord;
-import io.runink.dataset.DatasetRecords;
-import io.runink.dataset.Layer;
 import io.runink.service.history.RunGroup;
 import io.runink.service.history.WrittenDatasets;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
-import io.runink.servicekit.history.StoredDatasets;
 import io.runink.support.run.ContinuousRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,9 +36,6 @@ final class PipelineVersions {
     /** For each version, the flows that no later run has replaced. */
     private final Map<List<Object>, List<DataFlow>> remaining = new HashMap<>();
 
-    /** For each pipeline, the start of its first run that still has lineage. */
-    private final Map<List<String>, Instant> tracedSince = new HashMap<>();
-
     PipelineVersions(
             ServiceContext context,
             Supplier<LineageIndex> index,
@@ -62,10 +52,8 @@ final class PipelineVersions {
                 remaining
                         .computeIfAbsent(PastRuns.version(run), _ -> new ArrayList<>())
                         .addAll(byRun.getOrDefault(run.run(), List.of()));
-                addTraced(run);
             }
         }
-        last.forEach(it -> addTraced(it.run()));
     }
 
     /**
@@ -97,77 +85,6 @@ final class PipelineVersions {
             earlier.add(new PipelineRun(run, dag, flows));
         }
         return traced;
-    }
-
-    private static List<String> pipeline(RunRecord run) {
-        return List.of(run.herd(), run.scenario());
-    }
-
-    private void addTraced(RunRecord run) {
-        tracedSince.merge(pipeline(run), run.started(), (a, b) -> a.isBefore(b) ? a : b);
-    }
-
-    /**
-     * Returns the runs whose pipelines may have left personal data in a dataset that none of their
-     * runs with lineage has written. The report of a task has no outputs, so only the records show
-     * that.
-     *
-     * @param latest see {@link PastRuns#latestOfEach}
-     */
-    List<RunRecord> withUntracedRows(List<RunRecord> runs, List<RunRecord> latest) {
-        if (runs.isEmpty()) {
-            return List.of();
-        }
-        DatasetRecords records = StoredDatasets.read(context);
-        Map<List<String>, List<RunRecord>> history =
-                latest.stream().collect(Collectors.groupingBy(PipelineVersions::pipeline));
-        Set<List<String>> checked = new HashSet<>();
-        return runs.stream()
-                .filter(run -> checked.add(pipeline(run)))
-                .filter(run ->
-                        leftUntracedRows(
-                                run, history.getOrDefault(pipeline(run), List.of()), records))
-                .toList();
-    }
-
-    private boolean leftUntracedRows(
-            RunRecord run, List<RunRecord> history, DatasetRecords records) {
-        Instant traced = tracedSince.get(pipeline(run));
-        for (DatasetRecord record : records.in(run.herd()).toList()) {
-            List<Layer> layers =
-                    record.layers().stream()
-                            .filter(it -> it.pipeline().equals(run.scenario()))
-                            .toList();
-            if (layers.stream()
-                    .flatMap(it -> records.content(it.content()).columns().stream())
-                    .noneMatch(Content.Column::sensitive)) {
-                continue;
-            }
-            Instant written = Collections.max(layers.stream().map(Layer::until).toList());
-            if ((traced == null || (written.isBefore(traced) && hasCompleted(written, history)))
-                    && DatasetName.of(record.uri())
-                            .filter(it -> mayExist(it) && !writtenSince(written, it))
-                            .isPresent()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Returns whether the version that was running at a time has ever completed. Otherwise it never
-     * had lineage, and its table may be a typing mistake.
-     */
-    private static boolean hasCompleted(Instant time, List<RunRecord> newestFirst) {
-        return newestFirst.stream()
-                .filter(it -> !it.started().isAfter(time))
-                .findFirst()
-                .map(PastRuns::version)
-                .filter(version ->
-                        newestFirst.stream()
-                                .filter(it -> it.status() == RunStatus.COMPLETED)
-                                .anyMatch(it -> PastRuns.version(it).equals(version)))
-                .isPresent();
     }
 
     /** Lineage has only the latest run that appended to a dataset; its DAG supplies the rest. */

@@ -121,14 +121,6 @@ public record VisiblePipelines(
                 missing.add(run.herd() + "/" + run.scenario());
             }
         }
-        Set<List<Object>> checked =
-                versions.stream().map(PastRuns::version).collect(Collectors.toSet());
-        others.withUntracedRows(
-                        completed.stream()
-                                .filter(it -> !checked.contains(PastRuns.version(it)))
-                                .toList(),
-                        latest)
-                .forEach(it -> missing.add(it.herd() + "/" + it.scenario()));
         List<OtherSource> sources = OtherSource.of(context, list, versions);
         RunKeys keys = new RunKeys(context, list, earlier, sources);
         return new VisiblePipelines(

@@ -2,6 +2,7 @@ package io.runink.compliance.report;
 
 import io.runink.api.log.DecisionLog;
 import io.runink.compliance.file.JsonRow;
+import io.runink.compliance.proof.Coverage;
 import io.runink.json.Json;
 import io.runink.ledger.Dsse;
 import io.runink.ledger.VerifyingKey;
@@ -9,6 +10,7 @@ import io.runink.service.DataValue;
 import io.runink.service.InputFile;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.compliance.ComplianceService.VerifiedEvidence;
+import io.runink.service.compliance.ErasurePlan;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.compliance.SignedReport.EvidenceEnvelope;
 import io.runink.service.compliance.SignedReport.EvidenceSignature;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -30,7 +33,9 @@ public record EvidenceSigner(Decisions decisions) {
     private static final String PAYLOAD_TYPE = "application/vnd.in-toto+json";
     private static final String STATEMENT = "https://in-toto.io/Statement/v1";
     private static final String PREDICATES = "https://runink.io/compliance/";
-    private static final EvidenceEnvelope UNSIGNED = new EvidenceEnvelope("", "", List.of());
+
+    /** Stands for the evidence of a report that is not signed yet. */
+    public static final EvidenceEnvelope UNSIGNED = new EvidenceEnvelope("", "", List.of());
 
     private record Statement(
             String _type, List<Subject> subject, String predicateType, DataValue predicate) {}
@@ -41,9 +46,26 @@ public record EvidenceSigner(Decisions decisions) {
      * Returns a report with its evidence.
      *
      * @param question the name of the report in the predicate type
-     * @param report is called twice, and must return the same content each time
+     * @param report is called repeatedly, and must return the same content each time
      */
     public <R extends SignedReport> R sign(String question, Function<EvidenceEnvelope, R> report) {
+        if (report.apply(UNSIGNED) instanceof ErasurePlan it && it.erased()) {
+            throw new IllegalArgumentException("an erasure cannot be certified without a proof");
+        }
+        return signed(question, report);
+    }
+
+    /** Like {@link #sign}, but only this method signs that a person has been erased. */
+    public ErasurePlan certify(
+            Coverage.Complete proof,
+            String question,
+            Function<EvidenceEnvelope, ErasurePlan> report) {
+        Objects.requireNonNull(proof, "proof is null");
+        return signed(question, report);
+    }
+
+    private <R extends SignedReport> R signed(
+            String question, Function<EvidenceEnvelope, R> report) {
         Map<?, ?> answer = Json.read(Json.bytes(report.apply(UNSIGNED)), Map.class);
         answer.remove("evidence");
         DecisionLog log = decisions.log();

@@ -4,26 +4,22 @@ import io.runink.api.contract.Field;
 import io.runink.api.dag.Dag;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.TaskNode;
 import io.runink.api.error.ExitStatus;
 import io.runink.api.error.RuninkException;
 import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.Disclosure;
-import io.runink.api.lineage.DataFlow;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.secret.SecretProvider;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.PartOutputs;
 import io.runink.compliance.pipeline.PersonalColumn;
-import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.StoredMasks;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.PersonalDatasets;
 import io.runink.dataset.WeakLayer;
-import io.runink.service.compliance.Coverage;
 import io.runink.service.compliance.MaskingReport;
 import io.runink.service.compliance.MaskingReport.MaskingFault;
 import io.runink.service.compliance.PersonalDataReport;
@@ -101,7 +97,11 @@ public record PersonalDataAudit(
                 "personal",
                 evidence ->
                         new PersonalDataReport(
-                                columns, unmarked, possible(all), List.copyOf(missing), evidence));
+                                columns,
+                                unmarked,
+                                possible(all, herd),
+                                List.copyOf(missing),
+                                evidence));
     }
 
     private static List<PersonalDataColumn> describe(
@@ -150,16 +150,17 @@ public record PersonalDataAudit(
         faults.addAll(disclosures(all));
         List<String> scanned = new ArrayList<>();
         Map<String, String> unsearched = new TreeMap<>();
-        Coverage coverage = new PersonalOutputs(context, all).coverage();
+
         for (PipelineRun it : all.versions()) {
             faults.addAll(cards(it, scanned, unsearched));
-            // The scan covers every partition of every sink. Rejected rows hide personal columns.
-            if (TaskNode.of(it.dag()).isEmpty()) {
-                it.flows().forEach(flow -> coverage.checked(flow.to().uri()));
-            }
         }
-        scanned.forEach(coverage::checked);
-        coverage.unchecked().forEach(unsearched::putIfAbsent);
+        PersonalDatasets.of(context, herd)
+                .unscanned(all.parts())
+                .forEach((uri, why) -> {
+                    if (!scanned.contains(uri)) {
+                        unsearched.putIfAbsent(uri, why);
+                    }
+                });
         Map<String, Integer> keys = keys(written);
         return signer.sign(
                 "masking",
@@ -367,7 +368,7 @@ public record PersonalDataAudit(
     }
 
     /** Returns one entry for each personal column that unknown code may copy to a dataset. */
-    private List<PossibleExposure> possible(VisiblePipelines all) {
+    private List<PossibleExposure> possible(VisiblePipelines all, String herd) {
         RunLabels labels = new RunLabels(context, all);
         Set<PossibleExposure> found = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
@@ -392,9 +393,8 @@ public record PersonalDataAudit(
                                 dataset));
             });
         }
-        PersonalOutputs outputs = new PersonalOutputs(context, all);
         String origin = "the personal data that its task can read";
-        for (PartOutputs.Table it : outputs.ofParts()) {
+        for (PersonalDatasets.TaskOutput it : PersonalDatasets.of(context, herd).ofTasks()) {
             found.add(
                     new PossibleExposure(
                             it.herd(),
@@ -403,11 +403,6 @@ public record PersonalDataAudit(
                             List.of(),
                             origin,
                             it.name()));
-        }
-        for (DataFlow it : outputs.ofTasks()) {
-            found.add(
-                    new PossibleExposure(
-                            it.herd(), it.pipeline(), it.to().uri(), List.of(), origin, it.to()));
         }
         return List.copyOf(found);
     }

@@ -4,16 +4,14 @@ import io.runink.api.command.Retention;
 import io.runink.api.contract.Contract;
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
-import io.runink.api.dag.TaskNode;
 import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.dependency.LineageServices;
 import io.runink.compliance.pipeline.EarlierRuns;
-import io.runink.compliance.pipeline.PersonalOutputs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.PersonalDatasets;
 import io.runink.service.compliance.ComplianceError;
-import io.runink.service.compliance.Coverage;
 import io.runink.service.compliance.RetentionReport;
 import io.runink.service.compliance.RetentionReport.DatasetRetention;
 import io.runink.service.compliance.RetentionReport.HomeRetention;
@@ -81,7 +79,7 @@ public record RetentionAudit(
                 homeRetention.get().kept().stream()
                         .map(it -> new HomeRetention(it.name(), it.days(), !it.unbounded()))
                         .toList();
-        List<String> unlimited = unlimited(all, listed, kept);
+        List<String> unlimited = unlimited(all, herd, listed, kept);
         return signer.sign(
                 "retention",
                 evidence ->
@@ -119,8 +117,11 @@ public record RetentionAudit(
      * derives from personal data is omitted only if the labels of its columns show none.
      */
     private List<String> unlimited(
-            VisiblePipelines all, ListedDatasets listed, Map<DatasetName, DatasetRetention> kept) {
-        Coverage coverage = new PersonalOutputs(context, all).coverage();
+            VisiblePipelines all,
+            String herd,
+            ListedDatasets listed,
+            Map<DatasetName, DatasetRetention> kept) {
+
         RunLabels labels = new RunLabels(context, all);
         Set<String> unlimited = new LinkedHashSet<>();
         for (PipelineRun by : all.versions()) {
@@ -133,12 +134,8 @@ public record RetentionAudit(
                     unlimited.add(dataset.uri());
                 }
             }
-            // Its sinks were just examined, and its rejected rows hide personal columns.
-            if (TaskNode.of(by.dag()).isEmpty()) {
-                by.flows().forEach(it -> coverage.checked(it.to().uri()));
-            }
         }
-        unlimited.addAll(coverage.unchecked().keySet());
+        unlimited.addAll(PersonalDatasets.of(context, herd).unscanned(all.parts()).keySet());
         kept.keySet().forEach(it -> unlimited.remove(it.uri()));
         return List.copyOf(unlimited);
     }

@@ -16,7 +16,6 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.service.compliance.Coverage;
 import io.runink.service.preview.RowScan;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -67,7 +66,7 @@ final class SourceValues {
     private final PersonalValues values = PersonalValues.none();
     private final Set<String> compared = new TreeSet<>();
 
-    /** Every source of personal data, with the reason to report unless its values are read. */
+    /** The sources of personal data whose values have not been read, with the reasons. */
     private final Map<String, String> scope = new HashMap<>();
 
     /** By URI and by the part of the files. Each reader may mark other columns. */
@@ -91,10 +90,10 @@ final class SourceValues {
                 .filter(it -> it.selectable() && exists(it.by().dataset(context, it.node())))
                 .forEach(it -> add(it.by(), it.node(), false));
         addUnfinished(herd);
-        Coverage coverage = new Coverage(scope);
+
         readable.forEach((uri, parts) -> {
             if (parts.values().stream().filter(it -> !read(uri, it)).toList().isEmpty()) {
-                coverage.checked(uri);
+                scope.remove(uri);
             }
         });
         new AbsentColumns(context, datasets)
@@ -102,7 +101,7 @@ final class SourceValues {
                 .forEach(unsearched::putIfAbsent);
         // A source without a header line may read one as a row.
         all.identifiers().forEach(values::remove);
-        coverage.unchecked().forEach(unsearched::putIfAbsent);
+        scope.forEach(unsearched::putIfAbsent);
     }
 
     PersonalValues values() {

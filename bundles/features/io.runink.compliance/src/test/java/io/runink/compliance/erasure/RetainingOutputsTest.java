@@ -219,8 +219,9 @@ final class RetainingOutputsTest {
         SubjectRows rows = subjectRows(all).find();
 
         assertThat(rows.datasets()).isEmpty();
-        assertThat(rows.unsearched().get(TABLE)).endsWith("where member = KEY");
-        assertThat(bench.planner().steps(ADA, rows.datasets(), rows.conditions(), _ -> Set.of()))
+        SearchOutcome outcome = rows.outcome(List.of());
+        assertThat(outcome.unsearched().get(TABLE)).endsWith("where member = KEY");
+        assertThat(bench.planner().steps(ADA, rows.datasets(), outcome.conditions(), _ -> Set.of()))
                 .containsExactly(
                         "delete all rows of this person from " + TABLE + " where member = KEY");
     }

@@ -25,6 +25,7 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Searches;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking.TrackedRow;
 import io.runink.servicekit.context.ServiceContext;
@@ -210,14 +211,26 @@ final class SubjectRowsTest {
     void unsearchableOutputsOfEarlierRunsAreReported() throws IOException {
         bench.store();
         List<PipelineRun> table = List.of(copied("store://db:5000/guests", 1));
-        assertThat(EarlierRuns.of(context, all(table), ADA).unsearched())
-                .containsOnlyKeys("store://db:5000/guests");
+        KeySearch search = new KeySearch(context, bench.datasets().search(), ADA);
+        assertThat(
+                        new SubjectRows(
+                                        context,
+                                        bench.datasets(),
+                                        bench.queues(),
+                                        search,
+                                        "",
+                                        all(table),
+                                        List.of())
+                                .find()
+                                .outcome(List.of())
+                                .unsearched())
+                .containsOnlyKeys("store://db:5000/guests", Searches.RUN_RECORDS);
 
         Path day = bench.directory.resolve("out/2026-01-01.csv");
         Files.createDirectories(day.resolveSibling(""));
         Files.writeString(day, "id\nada\n");
         List<PipelineRun> days = List.of(copied("csv://out/{day}.csv", 1));
-        assertThat(EarlierRuns.of(context, all(days), ADA).unsearched())
+        assertThat(EarlierRuns.of(context, all(days)).unrecorded())
                 .containsOnlyKeys(DatasetName.of(day).uri());
     }
 

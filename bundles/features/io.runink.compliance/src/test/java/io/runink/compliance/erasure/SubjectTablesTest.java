@@ -23,6 +23,8 @@ import io.runink.compliance.pipeline.KeyColumns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Coverage;
+import io.runink.compliance.proof.Searches;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.testing.FakePlugins;
 import io.runink.servicekit.testing.Samples;
@@ -351,7 +353,7 @@ final class SubjectTablesTest {
                                         List.of("room = '1'"))));
         PipelineRun by = copy("1", "csv://in.csv", part, keyed("id"));
         VisiblePipelines all = new VisiblePipelines(List.of(by), List.of(), List.of());
-        assertThat(EarlierRuns.of(context, all, ADA).unsearched()).containsKey(TABLE);
+        assertThat(subjectRows(all).find().outcome(List.of()).unsearched()).containsKey(TABLE);
     }
 
     @Test
@@ -368,10 +370,10 @@ final class SubjectTablesTest {
         }
 
         VisiblePipelines all = new VisiblePipelines(List.of(last), List.of(), List.of());
-        EarlierRuns earlier = EarlierRuns.of(context, all, ADA);
+        EarlierRuns earlier = EarlierRuns.of(context, all);
 
         assertThat(earlier.runs()).extracting(PipelineRun::run).containsExactly(own.run());
-        assertThat(earlier.unsearched()).isEmpty();
+        assertThat(earlier.unrecorded()).isEmpty();
     }
 
     @Test
@@ -381,26 +383,31 @@ final class SubjectTablesTest {
         SubjectRows none = subjectRows(all);
         Map<SubjectTables.Table, Result> failed =
                 Map.of(table(keyed("id"), keyed("id")), Result.failed(0, "a lock"));
-        assertThat(new TableFindings(failed, false).into(none).unsearched())
-                .containsEntry(TABLE, "the search failed with a lock");
+        assertThat(new TableFindings(failed, false).into(none).outcome(List.of()).unsearched())
+                .containsEntry(
+                        TABLE,
+                        "the search failed with a lock: query it for the rows where id = KEY");
     }
 
-    private SubjectRows found(Result result, boolean complete) {
+    private SearchOutcome found(Result result, boolean complete) {
         PipelineRun by = run("select", Map.of(), "id", "passed on");
         VisiblePipelines all = new VisiblePipelines(List.of(by), List.of(), List.of());
         SubjectTables.Table table =
                 new SubjectTables.Table(
                         by.dataset(context, SINK), by, SINK, keys(by), complete, "");
-        return new TableFindings(Map.of(table, result), true).into(subjectRows(all).find());
+        SubjectRows rows =
+                new TableFindings(Map.of(table, result), true).into(subjectRows(all).find());
+        rows.searches().examined(Searches.RUN_RECORDS);
+        return rows.outcome(List.of());
     }
 
     @Test
     void aTableIsCertifiedOnlyIfItWasSearchedAndRetainsNothing() {
         Result empty = new Result(true, 1, 0, "", "", "");
-        assertThat(found(empty, true).complete()).isTrue();
+        assertThat(found(empty, true).proof().verdict()).isInstanceOf(Coverage.Complete.class);
         assertThat(found(empty, false).unsearched()).containsKey(TABLE);
         assertThat(found(new Result(true, 1, 0, "", "a tag has them", ""), true).unsearched())
-                .containsEntry(TABLE, "a tag has them");
+                .containsEntry(TABLE, "a tag has them: query it for the rows where id = KEY");
         assertThat(found(Result.failed(0, "a lock"), true).unsearched().get(TABLE))
                 .startsWith("the erasure failed with a lock; ");
     }

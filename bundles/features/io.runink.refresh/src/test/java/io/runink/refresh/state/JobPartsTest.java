@@ -349,7 +349,9 @@ final class JobPartsTest {
                         now,
                         List.of(),
                         null,
-                        null));
+                        null,
+                        "",
+                        List.of()));
     }
 
     @ParameterizedTest

@@ -1,1 +1,0 @@
-import{Jt as e,Ot as t,cn as n,mt as r}from"./index-CzjzqeJj.js";function i({of:i}){let a=e(i.startsWith(`file:`)?null:`datasets`).data?.datasets.find(e=>e.uri===i);return r(n,{children:t(a?.address&&!a.table?a.address:i)})}export{i as t};

@@ -1,0 +1,113 @@
+package io.runink.compliance.proof;
+
+import io.runink.dataset.Content;
+import io.runink.dataset.DatasetId;
+import io.runink.dataset.DatasetRecord;
+import io.runink.dataset.DatasetWrite;
+import io.runink.dataset.Layer;
+import io.runink.dataset.Periods;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * All rows were written after the erasure, and after each input had become clean. In inputs that
+ * others write, their runs have suppressed the key.
+ */
+final class Rebuilt implements Evidence {
+
+    private final Item item;
+    private final String erasure;
+    private final Moment moment;
+
+    private Rebuilt(Item item, String erasure, Moment moment) {
+        this.item = item;
+        this.erasure = erasure;
+        this.moment = moment;
+    }
+
+    static Optional<Rebuilt> of(Item item, CleanTimes times) {
+        DatasetRecord record = item.record();
+        Layer layer = item.layer();
+        PersonalDatasets scope = times.findings().scope();
+        if (record == null
+                || layer == null
+                || !record.id().herd().equals(times.erasure().herd())
+                || !eligible(item, scope)
+                || !times.findings().rows(record).isEmpty()) {
+            return Optional.empty();
+        }
+        List<Moment> ready = times.inputs(record, layer).orElse(null);
+        if (ready == null) {
+            return Optional.empty();
+        }
+        // If a reader declares personal data, others may have written rows that have no layer.
+        boolean recent =
+                !layer.inputs().contains(record.id())
+                        && !scope.declaredPersonal(record)
+                        && ready.stream().allMatch(it -> it.precedes(layer, layer.from()));
+        return rewritten(record, layer, ready, times)
+                .or(() ->
+                        Optional.of(Moment.of(layer, layer.from(), layer.until()))
+                                .filter(_ -> recent))
+                .map(it -> new Rebuilt(item, times.erasure().id(), it));
+    }
+
+    /** Returns whether a rewrite can replace the rows of an item, and their inputs are known. */
+    static boolean eligible(Item item, PersonalDatasets scope) {
+        DatasetRecord record = item.record();
+        Layer layer = item.layer();
+        return record != null
+                && layer != null
+                && !item.archived()
+                && !record.dataset().undeclared()
+                && scope.content(layer).kind() != Content.Kind.REJECTED
+                && (!PersonalDatasets.hasUnlistedInputs(layer)
+                        || (scope.byTask(layer) && !Item.name(record).local()));
+    }
+
+    /** Returns when runs with clean inputs had replaced all partitions of a layer. */
+    private static Optional<Moment> rewritten(
+            DatasetRecord record, Layer layer, List<Moment> ready, CleanTimes times) {
+        PersonalDatasets scope = times.findings().scope();
+        Periods open = layer.periods();
+        Moment done = null;
+        for (RecentWrites.Write write : times.writes(record)) {
+            DatasetWrite rows = write.rows();
+            if (!rows.inputs().stream()
+                    .allMatch(it ->
+                            layer.inputs().contains(it)
+                                    || !(scope.contains(it)
+                                            || it.equals(DatasetId.any(it.herd()))))) {
+                // Another version or pipeline has written rows from an input that was not examined.
+                open = layer.periods();
+                done = null;
+            } else if (done == null
+                    && write.completed()
+                    && rows.rewrite() == DatasetWrite.Rewrite.ALL
+                    && rows.pipeline().equals(layer.pipeline())
+                    && (rows.scope().isEmpty() || rows.scope().equals(layer.scope()))
+                    && !rows.inputs().contains(record.id())
+                    && ready.stream().allMatch(it -> it.precedes(layer, write.from()))) {
+                open = open.minus(rows.periods());
+                done = open.none() ? Moment.of(layer, write.from(), write.until()) : null;
+            }
+        }
+        return Optional.ofNullable(done);
+    }
+
+    Moment moment() {
+        return moment;
+    }
+
+    @Override
+    public Item item() {
+        return item;
+    }
+
+    @Override
+    public String detail() {
+        return "'%s' has written all rows after erasure %s, from inputs without the person."
+                .formatted(Objects.requireNonNull(item.layer()).pipeline(), erasure);
+    }
+}
