@@ -35,6 +35,10 @@ final class DatasetHistory implements GeneratedHistory {
 
     private static final int EVENTS = 7;
 
+    /** In CI, only the histories whose events include an erasure end with a certificate. */
+    private static final boolean ALWAYS_ERASES =
+            Sample.LONG || Integer.getInteger("datasets.histories") != null;
+
     /** A refresh may reject a row again, and each log of a chain takes two rounds. */
     private static final int REPAIRS_MAX = 8;
 
@@ -138,6 +142,13 @@ final class DatasetHistory implements GeneratedHistory {
         repair();
         privacy.checkRecords();
         checkReports();
+        if (!model.suppressed && ALWAYS_ERASES) {
+            check(erase());
+            // A reader may run before its input has been rebuilt.
+            check(runAny());
+            privacy.erase("--certify");
+            repair();
+        }
         if (model.suppressed) {
             certify();
         }
@@ -530,7 +541,44 @@ final class DatasetHistory implements GeneratedHistory {
             store.writeSource(source);
         }
         violations.event = "certify";
-        certified = privacy.erase("--certify").path("erased").asBoolean();
+        JsonNode plan = privacy.erase("--certify");
+        for (int round = 0;
+                round < REPAIRS_MAX && !plan.path("erased").asBoolean() && closeGaps(plan);
+                round++) {
+            plan = privacy.erase("--certify");
+        }
+        certified = plan.path("erased").asBoolean();
+        violations.require(
+                certified || GeneratedProject.RELEASED,
+                Kind.NO_REMEDY,
+                "no certificate: " + plan.path("unsearched") + plan.path("places"));
+    }
+
+    /** Follows the remedies of a certification, and returns whether there were any. */
+    private boolean closeGaps(JsonNode plan) throws Exception {
+        log.add("gaps: " + plan.path("unsearched") + plan.path("remedies"));
+        if (!notCurrent().isEmpty() || plan.path("remedies").toString().contains("runi refresh")) {
+            oracle.doubt(project.outputs());
+            check("refresh: " + herd.run("refresh").exit());
+            repair();
+            return true;
+        }
+        List<String> places = new ArrayList<>();
+        plan.path("remedies").fieldNames().forEachRemaining(places::add);
+        for (String place : places) {
+            if (privacy.lacksPerson(place)) {
+                herd.run(
+                                "compliance",
+                                "attest",
+                                place,
+                                "--erasure",
+                                erasure,
+                                "--reason",
+                                "compared")
+                        .exits(0);
+            }
+        }
+        return !places.isEmpty();
     }
 
     private void checkReports() {

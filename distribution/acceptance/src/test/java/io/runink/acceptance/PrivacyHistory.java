@@ -35,8 +35,12 @@ final class PrivacyHistory implements GeneratedHistory {
     /** The erased person is number 0, and has a second row that some contracts reject. */
     private static final List<Integer> PERSONS = List.of(1, 0, 2, 3, 4, 0, 5);
 
+    /** A refresh, attestations, and those of the outputs that were traced from attested sources. */
+    private static final int REMEDIES_MAX = 3;
+
     private final Violations violations;
     private final List<GeneratedScenario> running = new ArrayList<>();
+    private boolean approved;
     private boolean certified;
 
     private final String id;
@@ -192,6 +196,7 @@ final class PrivacyHistory implements GeneratedHistory {
             Runi.Result approval =
                     runi.run("compliance", "approve", plan.path("request").asText(), "--json");
             responses.append(approval.out());
+            approved = true;
             require(approval.exit() <= 1, "the approval failed: " + approval);
             Map<String, Set<String>> erased = search();
             requireRetained(before, erased);
@@ -214,9 +219,61 @@ final class PrivacyHistory implements GeneratedHistory {
         }
         writeSources(false);
         running.forEach(it -> run(it.name));
+        JsonNode certificate = certify();
+        if (!certified && !GeneratedProject.RELEASED) {
+            closeGaps(certificate);
+        }
+    }
+
+    private JsonNode certify() throws Exception {
         JsonNode certificate = command("compliance", "erase", marker("key", 0), "--certify").json();
         certified = certificate.path("erased").asBoolean();
         requireListed(certificate, search());
+        return certificate;
+    }
+
+    /** Once no stored byte has the person, the printed remedies must lead to a certificate. */
+    private void closeGaps(JsonNode first) throws Exception {
+        JsonNode plan = first;
+        if (!approved) {
+            String request =
+                    command("compliance", "erase", marker("key", 0), "--request")
+                            .json()
+                            .path("request")
+                            .asText();
+            runi.run("compliance", "approve", request);
+            plan = certify();
+        }
+        for (int round = 0; round < REMEDIES_MAX && !certified; round++) {
+            List<String> commands =
+                    OperatedHerd.items(plan.path("remedies"))
+                            .map(JsonNode::asText)
+                            .distinct()
+                            .toList();
+            if (commands.stream().anyMatch(it -> it.startsWith("runi refresh"))) {
+                runi.run("refresh", "--herd", id);
+            } else if (search().entrySet().stream()
+                    .anyMatch(it -> hasPerson(it.getValue()) && !isHeld(output(it.getKey())))) {
+                // Only the owner of that system can delete the rows.
+                return;
+            } else {
+                commands.forEach(it ->
+                        runi.run(
+                                        it.replace("'", "")
+                                                .replace("TEXT", "compared")
+                                                .substring("runi ".length())
+                                                .split(" ", -1))
+                                .exits(0));
+            }
+            plan = certify();
+        }
+        violations.require(
+                certified,
+                Kind.NO_REMEDY,
+                "no certificate: "
+                        + plan.path("unsearched")
+                        + plan.path("remedies")
+                        + plan.path("places"));
     }
 
     private void submit(Reader reader) throws Exception {

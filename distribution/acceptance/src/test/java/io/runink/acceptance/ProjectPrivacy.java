@@ -9,6 +9,7 @@ import io.runink.acceptance.Violations.Kind;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,26 @@ record ProjectPrivacy(
                         false);
             }
         });
+        for (JsonNode it : plan.path("datasets")) {
+            String evidence = it.path("evidence").asText();
+            String place = it.path("dataset").asText();
+            violations.require(
+                    !evidence.equals("rebuilt") || lacksPerson(place),
+                    Kind.FALSE_CERTIFICATE,
+                    place + " counts as rebuilt, but has the person");
+        }
         return plan;
+    }
+
+    /** Returns whether an output has the erased person's key neither clear nor as a pseudonym. */
+    boolean lacksPerson(String place) {
+        String key = model.marker("key", ModelRows.ERASED);
+        List<String> forms = new ArrayList<>(List.of(key));
+        IntStream.rangeClosed(1, model.secret)
+                .forEach(it -> forms.add(ModelRows.pseudonym(key, it)));
+        return oracle.rows().entrySet().stream()
+                .filter(it -> project.dataset(place).equals(Optional.of(it.getKey().dataset())))
+                .noneMatch(it -> forms.stream().anyMatch(it.getValue().toString()::contains));
     }
 
     /** Checks that every stored value has a form that the record of its dataset admits. */
