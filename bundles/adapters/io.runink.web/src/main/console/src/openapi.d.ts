@@ -3244,6 +3244,7 @@ export interface components {
         ColumnProfile: {
             /** Format: int64 */
             distinct: number;
+            embedded?: components["schemas"]["ColumnProfile"][];
             forms: {
                 [key: string]: number;
             };

@@ -213,12 +213,20 @@ final class PersonalDataIT extends HerdWithPeople {
             throws Exception {
         PostgresServer database = PostgresServer.shared();
         database.execute(
-                "DROP SCHEMA IF EXISTS club, club_copy CASCADE",
+                "DROP SCHEMA IF EXISTS club, club_copy, club_omitted CASCADE",
                 "CREATE SCHEMA club",
+                "CREATE SCHEMA club_omitted",
                 "CREATE TABLE club.people (contact varchar(20) PRIMARY KEY, level int)",
                 "CREATE TABLE club.visits (id int PRIMARY KEY, visitor varchar(20) REFERENCES club.people)",
                 "INSERT INTO club.people VALUES ('ada@example.com', 1), ('bo@example.com', 2)",
-                "INSERT INTO club.visits VALUES (10, 'bo@example.com')");
+                "INSERT INTO club.visits VALUES (10, 'bo@example.com')",
+                "CREATE TABLE club.users (profile jsonb, username varchar(9) PRIMARY KEY, aliases text[], tags text[])",
+                "CREATE TABLE club.posts (id int PRIMARY KEY, author text REFERENCES club.users)",
+                "CREATE TABLE club_omitted.hosts (host text PRIMARY KEY)",
+                "CREATE TABLE club.events (id int PRIMARY KEY, host text REFERENCES club_omitted.hosts)",
+                "INSERT INTO club.users VALUES ('{\"to\": [\"ada@example.com\"]}', 'lovelace', '{a,b,ada@example.com}', '{red}')",
+                "INSERT INTO club.posts VALUES (20, 'lovelace')",
+                "INSERT INTO club_omitted.hosts VALUES ('cy@example.com')");
         (byPolicy ? herd.requiringMasks() : herd)
                 .grant("hosts", "localhost:" + database.port())
                 .apply();
@@ -232,7 +240,10 @@ final class PersonalDataIT extends HerdWithPeople {
                         + " --secret database --option ca=ca.pem --json"
                         + (byPolicy ? "" : " --mask");
         JsonNode generated = herd.run(command.split(" ", -1)).exits(0).json();
-        assertThat(generated.findValues("masked").toString()).contains("contact", "visitor");
+        assertThat(generated.findValues("masked").toString())
+                .contains("contact", "visitor", "host");
+        assertThat(generated.path("doubts").toString())
+                .contains("'club_omitted.hosts.host', which is not selected");
         herd.complete("features/club.dsl");
 
         assertThat(
@@ -242,6 +253,12 @@ final class PersonalDataIT extends HerdWithPeople {
                 .singleElement()
                 .asString()
                 .matches("10 2 [0-9a-f]{64}");
+        assertThat(
+                        database.query(
+                                "SELECT concat_ws(' ', id, author, profile, aliases, tags) FROM club_copy.posts JOIN club_copy.users ON author = username"))
+                .singleElement()
+                .asString()
+                .matches("20 [0-9a-f]{64} [0-9a-f]{64} \\{red}");
     }
 
     @Test

@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * @param members the profiles of object members, and of array elements under the name {@link
  *     #ELEMENT}
  * @param quantiles the approximate {@link #QUANTILES} of a numeric column; otherwise empty
+ * @param embedded the profile of the JSON documents that the column stores as text, under the name
+ *     {@link #ELEMENT}; empty if it has none
  */
 public record ColumnProfile(
         String name,
@@ -39,7 +41,8 @@ public record ColumnProfile(
         SortedMap<String, Long> forms,
         List<Frequent> frequent,
         List<ColumnProfile> members,
-        List<Double> quantiles) {
+        List<Double> quantiles,
+        List<ColumnProfile> embedded) {
 
     /** The reported quantiles, in percent. */
     public static final List<Integer> QUANTILES = List.of(5, 25, 50, 75, 95);
@@ -141,6 +144,39 @@ public record ColumnProfile(
         members = List.copyOf(members);
         // Missing from profiles of earlier versions.
         quantiles = quantiles == null ? List.of() : List.copyOf(quantiles);
+        embedded = embedded == null ? List.of() : List.copyOf(embedded);
+    }
+
+    /** Creates a profile without embedded documents. */
+    public ColumnProfile(
+            String name,
+            long rows,
+            long present,
+            long distinct,
+            String least,
+            String most,
+            int longest,
+            int wholeDigits,
+            int fractionDigits,
+            SortedMap<String, Long> forms,
+            List<Frequent> frequent,
+            List<ColumnProfile> members,
+            List<Double> quantiles) {
+        this(
+                name,
+                rows,
+                present,
+                distinct,
+                least,
+                most,
+                longest,
+                wholeDigits,
+                fractionDigits,
+                forms,
+                frequent,
+                members,
+                quantiles,
+                List.of());
     }
 
     /** Creates a profile without quantiles. */
@@ -197,7 +233,8 @@ public record ColumnProfile(
                 forms,
                 frequent,
                 members,
-                quantiles);
+                quantiles,
+                embedded);
     }
 
     /** Returns a copy that contains no row values. */

@@ -4,6 +4,7 @@ import io.runink.api.contract.Contract;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Proposes a contract for a dataset that has none. The result depends only on the input. */
 public interface Discovery {
@@ -112,8 +113,11 @@ public interface Discovery {
      *
      * @param secret the secret for pseudonyms; empty to mark personal columns without masking them
      * @param samples the profiles of some values of a declared schema's columns
+     * @param linked the columns that are personal because a foreign key links them to such a column
+     * @param unmasked the personal columns that get no mask, because it would break a join
      */
-    record Protection(String secret, List<ColumnProfile> samples) {
+    record Protection(
+            String secret, List<ColumnProfile> samples, Set<String> linked, Set<String> unmasked) {
 
         /** Marks the columns whose names suggest personal data. */
         public static final Protection MARKS = new Protection("", List.of());
@@ -121,6 +125,13 @@ public interface Discovery {
         public Protection {
             Objects.requireNonNull(secret, "secret is null");
             samples = List.copyOf(samples);
+            linked = Set.copyOf(linked);
+            unmasked = Set.copyOf(unmasked);
+        }
+
+        /** Creates the protection of a dataset that has no foreign keys. */
+        public Protection(String secret, List<ColumnProfile> samples) {
+            this(secret, samples, Set.of(), Set.of());
         }
     }
 

@@ -1,5 +1,8 @@
 package io.runink.spi.connector;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /**
  * Column names of the rows that {@link Connector#catalogue} returns. Each row describes a dataset
  * or a column. All values are strings, and a connector omits those that it cannot determine.
@@ -26,6 +29,9 @@ public final class Catalogue {
 
     /** The dataset's columns that support incremental reads, separated by commas. */
     public static final String SINCE = "since";
+
+    /** The columns of the dataset's foreign keys, as the {@link Reference#json} of a list. */
+    public static final String REFERENCES = "references";
 
     /**
      * The contract type that can represent every value of the column, such as {@code string},
@@ -66,6 +72,39 @@ public final class Catalogue {
 
     /** Sentences that name the rows or columns of a dataset that the user cannot read. */
     public static final String HIDDEN = "hidden";
+
+    /**
+     * One column of a foreign key.
+     *
+     * @param table the {@link #NAME} of the referenced dataset
+     * @param referenced the column of that dataset
+     * @param exact whether strings match only if they are equal, and not also if a collation
+     *     ignores their differences
+     */
+    public record Reference(String column, String table, String referenced, boolean exact) {
+
+        /** Returns a JSON array of objects, which have the components as members. */
+        public static String json(List<Reference> references) {
+            return references.stream()
+                    .map(it ->
+                            "{\"column\":%s,\"table\":%s,\"referenced\":%s,\"exact\":%b}"
+                                    .formatted(
+                                            quoted(it.column),
+                                            quoted(it.table),
+                                            quoted(it.referenced),
+                                            it.exact))
+                    .collect(Collectors.joining(",", "[", "]"));
+        }
+
+        private static String quoted(String name) {
+            return name.chars()
+                    .mapToObj(it ->
+                            it < ' ' || it == '"' || it == '\\'
+                                    ? "\\u%04x".formatted(it)
+                                    : String.valueOf((char) it))
+                    .collect(Collectors.joining("", "\"", "\""));
+        }
+    }
 
     private Catalogue() {}
 }

@@ -36,7 +36,8 @@ public final class CatalogueRows implements SourceReader {
                     Catalogue.UNIQUE,
                     Catalogue.LENGTH,
                     Catalogue.VALUES,
-                    Catalogue.HIDDEN);
+                    Catalogue.HIDDEN,
+                    Catalogue.REFERENCES);
 
     private final SourceContext context;
     private final Loader loader;

@@ -201,13 +201,12 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
             String secret,
             boolean sample) {
         AdHocPipeline pipeline = new AdHocPipeline(context, location.herd());
-        Discovery discovery = scaffolding.discovery().get();
         Map<String, List<String>> options = location.options();
         List<DeclaredColumn> columns = ExternalCatalog.columns(pipeline, address, options);
         if (columns.isEmpty()) {
             Inspection.Sampled sampled = Inspection.Sampled.of(pipeline, address, options, rows);
             DatasetProfile profile = sampled.detected().profile();
-            Discovery.Proposal proposal = sampled.propose(discovery, address.name(), secret, false);
+            Discovery.Proposal proposal = propose(context, location, address, sampled, secret);
             proposal = Inspection.with(proposal, typeChanges(sampled.columns(), proposal));
             return new Inferred(proposal, 0, profile.rows(), profile.malformed());
         }
@@ -216,9 +215,30 @@ public final class DefaultPipelineGenerator implements PipelineGenerator, DraftG
                 new TableSamples(pipeline, options)
                         .of(sample ? List.of(address) : List.of(), false, doubts::add)
                         .getOrDefault(address, List.of());
-        Discovery.Proposal proposal =
-                new Inspection.Declared(columns, options, samples)
-                        .propose(discovery, address.name(), secret, false);
+        Inspection declared = new Inspection.Declared(columns, options, samples);
+        Discovery.Proposal proposal = propose(context, location, address, declared, secret);
         return new Inferred(Inspection.with(proposal, doubts), columns.size(), 0, 0);
+    }
+
+    private Discovery.Proposal propose(
+            ServiceContext context,
+            DatasetLocation location,
+            ResolvedDataset address,
+            Inspection inspection,
+            String secret) {
+        Discovery discovery = scaffolding.discovery().get();
+        String name = address.name();
+        Discovery.Proposal marked =
+                inspection.propose(discovery, name, Discovery.Protection.MARKS, false);
+        if (secret.isEmpty()) {
+            return marked;
+        }
+        List<String> doubts = new ArrayList<>();
+        LinkedMasks masks =
+                new ForeignKeys(Endpoint.of(context, location, "source"), discovery, doubts::add)
+                        .masks(new ForeignKeys.Table(name, inspection, marked.personal()));
+        doubts.addAll(masks.doubts(name));
+        return Inspection.with(
+                inspection.propose(discovery, name, masks.protection(name, secret), false), doubts);
     }
 }

@@ -1,5 +1,6 @@
 package io.runink.scaffold;
 
+import io.runink.api.contract.DataType;
 import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.ColumnProfile.Form;
 import io.runink.api.discover.DeclaredColumn;
@@ -27,13 +28,16 @@ sealed interface Inspection {
     /** Returns the columns whose types are declared. */
     List<DeclaredColumn> columns();
 
+    /** Returns all columns. Only a key that becomes the contract's key has a position. */
+    List<DeclaredColumn> read();
+
     /**
      * Proposes the contract.
      *
-     * @param secret for pseudonyms; empty to mask nothing
+     * @param masks has no samples, which the inspection adds
      * @param replica whether the contract follows the definition of its table, if there is one
      */
-    Proposal propose(Discovery discovery, String name, String secret, boolean replica);
+    Proposal propose(Discovery discovery, String name, Protection masks, boolean replica);
 
     /**
      * A schema that an external system declares.
@@ -47,10 +51,16 @@ sealed interface Inspection {
             implements Inspection {
 
         @Override
-        public Proposal propose(Discovery discovery, String name, String secret, boolean replica) {
+        public List<DeclaredColumn> read() {
+            return columns;
+        }
+
+        @Override
+        public Proposal propose(
+                Discovery discovery, String name, Protection masks, boolean replica) {
             return discovery.propose(
                     new Discovery.Schema(name, options, columns, replica),
-                    new Protection(secret, samples));
+                    new Protection(masks.secret(), samples, masks.linked(), masks.unmasked()));
         }
     }
 
@@ -117,10 +127,36 @@ sealed interface Inspection {
         }
 
         @Override
-        public Proposal propose(Discovery discovery, String name, String secret, boolean replica) {
+        public List<DeclaredColumn> read() {
+            return detected.profile().columns().stream().map(this::read).toList();
+        }
+
+        private DeclaredColumn read(ColumnProfile column) {
+            boolean numeric = column.present() > 0 && numbers(column) == column.present();
+            return columns.stream()
+                    .filter(it -> it.name().equals(column.name()) && !decidedByValues(it))
+                    .findFirst()
+                    .map(DeclaredColumn::withoutRules)
+                    .orElseGet(() ->
+                            new DeclaredColumn(
+                                    column.name(),
+                                    DataType.of(
+                                            numeric ? DataType.Kind.FLOAT64 : DataType.Kind.STRING),
+                                    false));
+        }
+
+        @Override
+        public Proposal propose(
+                Discovery discovery, String name, Protection masks, boolean replica) {
             Findings found = detected.findings();
-            List<DeclaredColumn> declared =
-                    columns.stream().filter(it -> !decidedByValues(it)).toList();
+            List<DeclaredColumn> declared = new ArrayList<>(columns);
+            declared.removeIf(this::decidedByValues);
+            // Inference could make a linked string a date, which cannot have a pseudonym.
+            read().stream()
+                    .filter(it ->
+                            masks.linked().contains(it.name())
+                                    && it.type().kind() == DataType.Kind.STRING)
+                    .forEach(declared::add);
             Discovery.Dataset dataset =
                     new Discovery.Dataset(
                             name,
@@ -131,7 +167,7 @@ sealed interface Inspection {
                             new Findings(declared, found.choices(), found.retry(), found.hidden()),
                             detected.unsupported());
             return with(
-                    discovery.propose(dataset, new Protection(secret, List.of())),
+                    discovery.propose(dataset, masks),
                     detected.profile().warnings().stream().map(Problem::text).toList());
         }
     }

@@ -49,6 +49,7 @@ final class ReplicationFiles {
     private final Path root;
     private final ReplicationTagOptions tagOptions;
     private final SourceTables.Found found;
+    private final List<Map<String, String>> listing;
     private final TargetUris uris;
     private final String name;
     private final List<String> created = new ArrayList<>();
@@ -76,9 +77,9 @@ final class ReplicationFiles {
                 new ReplicationTagOptions(
                         context.workspace(), context.plugins(), request, source, target);
         tagOptions.requireValid();
-        this.found =
-                new SourceTables(context, source, request, doubts, omitted)
-                        .find(tagOptions::isCopy);
+        SourceTables search = new SourceTables(context, source, request, doubts, omitted);
+        this.found = search.find(tagOptions::isCopy);
+        this.listing = search.listing();
         this.uris = new TargetUris(source, target, root, found);
         this.name = request.name().isEmpty() ? derivedName(source) : request.name();
     }
@@ -96,6 +97,7 @@ final class ReplicationFiles {
     }
 
     GeneratedReplication write() {
+        LinkedMasks masks = secret().isEmpty() ? LinkedMasks.NONE : linkedMasks();
         Map<String, Table> tables = new LinkedHashMap<>();
         for (SourceTables.Table table : found.tables()) {
             List<DeclaredColumn> key =
@@ -107,11 +109,22 @@ final class ReplicationFiles {
             } else if (request.changes() && key.stream().anyMatch(it -> it.type().nested())) {
                 omitted.put(table.dataset().name(), "an array in its key");
             } else {
-                Discovery.Proposal proposal = propose(table, tables.keySet());
+                Discovery.Proposal proposal = propose(table, masks, tables.keySet());
                 tables.put(proposal.record().toLowerCase(Locale.ROOT), new Table(table, proposal));
             }
         }
         return write(List.copyOf(tables.values()));
+    }
+
+    private LinkedMasks linkedMasks() {
+        List<ForeignKeys.Table> tables = new ArrayList<>();
+        for (SourceTables.Table it : found.tables()) {
+            List<String> personal = propose(it, LinkedMasks.NONE, Set.of()).personal();
+            tables.add(new ForeignKeys.Table(it.dataset().name(), it.inspection(), personal));
+        }
+        ForeignKeys keys =
+                new ForeignKeys(tagOptions.source(), services.discovery().get(), doubts::add);
+        return listing.isEmpty() ? keys.masks(tables.getFirst()) : keys.masks(tables, listing);
     }
 
     /** Unless the request chooses, personal columns are masked in a herd that requires it. */
@@ -122,7 +135,9 @@ final class ReplicationFiles {
     }
 
     /** Contract IDs are shared by the herd, so they start with the replication's name. */
-    private Discovery.Proposal propose(SourceTables.Table table, Set<String> taken) {
+    private Discovery.Proposal propose(
+            SourceTables.Table table, LinkedMasks masks, Set<String> taken) {
+        Discovery.Protection protection = masks.protection(table.dataset().name(), secret());
         String own = uris.shortName(table.dataset().name());
         for (int number = 1; ; number++) {
             // The number comes early, because long names are truncated.
@@ -131,9 +146,9 @@ final class ReplicationFiles {
                             ? name + " copy"
                             : name + (number > 1 ? " " + number : "") + " " + own;
             Discovery.Proposal proposal =
-                    table.inspection().propose(services.discovery().get(), words, secret(), true);
+                    table.inspection().propose(services.discovery().get(), words, protection, true);
             if (!taken.contains(proposal.record().toLowerCase(Locale.ROOT))) {
-                return proposal;
+                return Inspection.with(proposal, masks.doubts(table.dataset().name()));
             }
             if (number > taken.size()) {
                 throw usage("name '" + name + "' is too long", "specify a shorter one with --name");

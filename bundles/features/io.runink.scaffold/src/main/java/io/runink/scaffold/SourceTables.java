@@ -45,6 +45,7 @@ final class SourceTables {
     private final Replication request;
     private final List<String> doubts;
     private final Map<String, String> omitted;
+    private List<Map<String, String>> listing = List.of();
 
     /**
      * Prepares the search.
@@ -104,6 +105,11 @@ final class SourceTables {
         return inSystem(listed.orElseThrow(), copies);
     }
 
+    /** Returns the catalog from which {@link #find} has selected; empty if it used none. */
+    List<Map<String, String>> listing() {
+        return listing;
+    }
+
     private String lastSegment() {
         String path = source.address().toString().replaceFirst("\\?.*", "").replaceFirst("/+$", "");
         return path.substring(path.lastIndexOf('/') + 1);
@@ -149,15 +155,15 @@ final class SourceTables {
         if (!named.isEmpty()) {
             return single(named.getFirst(), known(source.address(), tableOfFile(named.getFirst())));
         }
-        ExternalCatalog catalog =
-                ExternalCatalog.rows(pipeline, source.address(), source.options())
-                        .map(ExternalCatalog::of)
-                        .orElse(null);
-        if (catalog == null) {
+        Optional<List<Map<String, String>>> listed =
+                ExternalCatalog.rows(pipeline, source.address(), source.options());
+        if (listed.isEmpty()) {
             return single(source.address().name(), sampled(source.address(), source.options()));
         }
+        listing = listed.get();
         // Every file that matches a pattern lists its own tables.
-        List<ExternalDataset> all = catalog.datasets().stream().distinct().toList();
+        List<ExternalDataset> all =
+                ExternalCatalog.of(listing).datasets().stream().distinct().toList();
         TableSelection selection = TableSelection.of(all, request.tables(), request.excluded());
         String uri = source.address().inScenario(context.workspace().root());
         List<Table> tables =
@@ -178,6 +184,7 @@ final class SourceTables {
     }
 
     private Found inSystem(List<Map<String, String>> listed, Predicate<String> copies) {
+        listing = listed;
         Map<String, List<String>> options = source.options();
         List<ExternalDataset> all =
                 listed.stream()

@@ -6,6 +6,7 @@ import io.runink.api.discover.ColumnProfile.Frequent;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Dataset;
 import io.runink.api.discover.Discovery.Proposal;
+import io.runink.api.discover.Discovery.Protection;
 import io.runink.support.JavaText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ final class ContractProposal {
     private static final int NAME_MAX = 1_000;
 
     private final Dataset dataset;
+    private final Protection protection;
     private final String secret;
     private final Map<String, DeclaredColumn> declared = new HashMap<>();
     private final SourceFormats formats;
@@ -60,9 +62,10 @@ final class ContractProposal {
     /** Whether a timestamp column needs the option {@code zone}. */
     private boolean local;
 
-    ContractProposal(Dataset dataset, String secret) {
+    ContractProposal(Dataset dataset, Protection protection) {
         this.dataset = dataset;
-        this.secret = secret;
+        this.protection = protection;
+        this.secret = protection.secret();
         dataset.findings().declared().forEach(it -> declared.put(it.name(), it));
         dataset.columns().stream()
                 .filter(this::needsInference)
@@ -205,11 +208,13 @@ final class ContractProposal {
         for (int i = 0; i < columns.size(); i++) {
             ColumnProfile column = columns.get(i);
             if (parent.isEmpty()) {
-                inPersonalColumn = personal(people, column);
-                if (!inPersonalColumn
-                        && !secret.isEmpty()
-                        && PersonalColumnNames.uncertain(column.name())) {
-                    doubts.add(column.name(), PersonalColumnNames.DOUBT);
+                inPersonalColumn = personal(column);
+                if (!secret.isEmpty()) {
+                    doubts.masking(
+                            column.name(),
+                            List.of(column),
+                            inPersonalColumn,
+                            !protection.unmasked().contains(column.name()));
                 }
             }
             DeclaredColumn known = parent.isEmpty() ? declared.get(column.name()) : null;
@@ -302,7 +307,8 @@ final class ContractProposal {
                         && column.of(Form.BLANK) == 0
                         && !type.contains("@Missing");
         boolean empty = type.equals("byte[]") || dataset.options().containsKey("missing");
-        ProposedMask mask = ProposedMask.of(type, false, top && inPersonalColumn ? secret : "");
+        boolean masked = top && inPersonalColumn && !protection.unmasked().contains(column.name());
+        ProposedMask mask = ProposedMask.of(type, false, masked ? secret : "");
         if (all && dataset.whole() && top && column.rows() > 0 && !empty) {
             marks.addAll(mask == ProposedMask.NULL ? List.of() : List.of("@Required"));
         } else if (!all || !dataset.whole()) {
@@ -342,12 +348,10 @@ final class ContractProposal {
     }
 
     /** A mask covers a whole column, so a personal member at any depth makes it personal. */
-    private static boolean personal(PersonalColumnNames among, ColumnProfile column) {
-        PersonalColumnNames inside = PersonalColumnNames.of(column.name(), names(column.members()));
-        return among.contain(column.name())
-                || PersonalValues.in(column)
-                || PersonalValues.inKeys(column)
-                || column.members().stream().anyMatch(it -> personal(inside, it));
+    private boolean personal(ColumnProfile column) {
+        return people.contain(column.name())
+                || protection.linked().contains(column.name())
+                || PersonalValues.in(column);
     }
 
     /** Suggests possibly coincidental rules in comments, for a user who knows the data to adopt. */

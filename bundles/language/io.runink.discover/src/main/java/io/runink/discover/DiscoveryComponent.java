@@ -19,7 +19,7 @@ public final class DiscoveryComponent implements Discovery {
 
     @Override
     public Proposal propose(Dataset dataset, Protection protection) {
-        return new ContractProposal(dataset, protection.secret()).propose();
+        return new ContractProposal(dataset, protection).propose();
     }
 
     @Override

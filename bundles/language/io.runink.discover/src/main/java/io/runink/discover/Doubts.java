@@ -1,5 +1,6 @@
 package io.runink.discover;
 
+import io.runink.api.discover.ColumnProfile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,22 @@ final class Doubts {
     void add(String column, String predicate) {
         if (!predicate.isEmpty()) {
             columns.computeIfAbsent(predicate, _ -> new ArrayList<>()).add("'" + column + "'");
+        }
+    }
+
+    /**
+     * Adds what a user who asked for masks must know about a column.
+     *
+     * @param samples the profile of its values, if there is one
+     * @param masked whether it gets a mask if it is personal
+     */
+    void masking(String column, List<ColumnProfile> samples, boolean personal, boolean masked) {
+        if (personal && !masked) {
+            add(column, ProposedMask.DOUBT);
+        } else if (!personal && PersonalColumnNames.uncertain(column)) {
+            add(column, PersonalColumnNames.DOUBT);
+        } else {
+            samples.forEach(it -> add(column, PersonalValues.doubt(it, personal)));
         }
     }
 

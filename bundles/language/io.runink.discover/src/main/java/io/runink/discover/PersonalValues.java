@@ -5,6 +5,7 @@ import io.runink.api.discover.ColumnProfile.Form;
 import io.runink.api.discover.ColumnProfile.Frequent;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes columns whose values look like personal data. Has no side effects. */
 final class PersonalValues {
@@ -28,22 +29,75 @@ final class PersonalValues {
 
     private PersonalValues() {}
 
-    /** Returns whether most values are personal. Only the frequent ones are known in full. */
+    /**
+     * Returns whether most values are personal, or any value has personal data {@link #inside}.
+     * Only the frequent ones are known in full.
+     */
     static boolean in(ColumnProfile column) {
         List<String> known =
                 column.frequent().stream().map(Frequent::text).filter(it -> !it.isBlank()).toList();
-        return column.of(Form.EMAIL) * 2 > column.present() - column.of(Form.BLANK)
+        return inside(column)
+                || column.of(Form.EMAIL) * 2 > column.present() - column.of(Form.BLANK)
                 || known.stream().filter(PersonalValues::personal).count() * 2 > known.size();
     }
 
-    /** Returns whether the names of an object's members are personal, as in a map by address. */
-    static boolean inKeys(ColumnProfile object) {
-        long personal =
-                object.members().stream()
+    /**
+     * Returns whether a column's documents or arrays have a personal member, key or element at any
+     * depth. One value is enough, because a document or an array mixes values of different kinds.
+     */
+    private static boolean inside(ColumnProfile column) {
+        return inside(column, column.name());
+    }
+
+    /** The owner is the nearest name above the members, because array elements have none. */
+    private static boolean inside(ColumnProfile parent, String owner) {
+        List<ColumnProfile> parts = parts(parent).filter(it -> !flag(it)).toList();
+        PersonalColumnNames names =
+                PersonalColumnNames.of(owner, parts.stream().map(ColumnProfile::name).toList());
+        return parts(parent)
                         .map(ColumnProfile::name)
-                        .filter(it -> EMAIL.matcher(it).matches() || personal(it))
-                        .count();
-        return personal * 2 > object.members().size();
+                        .anyMatch(it -> EMAIL.matcher(it).matches() || personal(it))
+                || parts.stream()
+                        .anyMatch(it ->
+                                names.contain(it.name())
+                                        || it.of(Form.EMAIL) > 0
+                                        || it.frequent().stream()
+                                                .map(Frequent::text)
+                                                .anyMatch(PersonalValues::personal)
+                                        || inside(
+                                                it,
+                                                it.name().equals(ColumnProfile.ELEMENT)
+                                                        ? owner
+                                                        : it.name()));
+    }
+
+    /** Returns what to tell a user who asked for masks about a column's members; else nothing. */
+    static String doubt(ColumnProfile column, boolean masked) {
+        if (masked) {
+            return inside(column)
+                    ? "has personal data inside, and is masked as a whole: its other members are lost, and no join can use them"
+                    : "";
+        }
+        List<String> names = descendants(column).map(ColumnProfile::name).toList();
+        if (names.contains(ColumnProfile.MORE)) {
+            return "has too many members or levels to inspect, and is not masked: if they are personal, add @Pii and a mask";
+        }
+        return names.stream().anyMatch(PersonalColumnNames::uncertain)
+                ? "has names among its members, and " + PersonalColumnNames.DOUBT
+                : "";
+    }
+
+    /** A flag such as {@code email_verified} is not personal, and does not describe its object. */
+    private static boolean flag(ColumnProfile member) {
+        return member.present() > 0 && member.of(Form.TRUTH) == member.present();
+    }
+
+    private static Stream<ColumnProfile> parts(ColumnProfile column) {
+        return Stream.concat(column.members().stream(), column.embedded().stream());
+    }
+
+    private static Stream<ColumnProfile> descendants(ColumnProfile column) {
+        return parts(column).flatMap(it -> Stream.concat(Stream.of(it), descendants(it)));
     }
 
     private static boolean personal(String value) {

@@ -11,11 +11,15 @@ enum ProposedMask {
     /** A rounded number may still identify a person, as with a telephone number. */
     NULL;
 
+    /** The note on a personal column without a mask, for a user who asked for masks. */
+    static final String DOUBT =
+            "is personal, but is not masked: rows are merged or joined by it, and only a string can have a pseudonym";
+
     /**
      * Chooses the mask.
      *
      * @param type the column's Java type, which may have annotations before it
-     * @param key whether rows are matched by the column, which only a pseudonym permits
+     * @param key whether rows are merged or joined by the column, which only a pseudonym permits
      * @param secret empty if nothing is to be masked
      */
     static ProposedMask of(String type, boolean key, String secret) {

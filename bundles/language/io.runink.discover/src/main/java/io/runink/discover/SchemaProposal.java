@@ -2,6 +2,7 @@ package io.runink.discover;
 
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.DataType.Kind;
+import io.runink.api.discover.ColumnProfile;
 import io.runink.api.discover.DeclaredColumn;
 import io.runink.api.discover.Discovery.Proposal;
 import io.runink.api.discover.Discovery.Protection;
@@ -105,10 +106,9 @@ final class SchemaProposal {
             doubts.add(name, typeDoubt(column));
             doubts.add(name, ruleDoubt(column));
             doubts.add(name, JavaNames.numbering(name, component(column)));
-            if (!protection.secret().isEmpty()
-                    && !personal(column)
-                    && PersonalColumnNames.uncertain(name)) {
-                doubts.add(name, PersonalColumnNames.DOUBT);
+            if (!protection.secret().isEmpty()) {
+                doubts.masking(
+                        name, samples(column), personal(column), mask(column) != ProposedMask.NONE);
             }
         }
         return doubts.sentences();
@@ -197,9 +197,25 @@ final class SchemaProposal {
     private boolean personal(DeclaredColumn column) {
         return column.type().kind() != Kind.BOOLEAN
                 && (people.contain(column.name())
-                        || protection.samples().stream()
-                                .filter(it -> it.name().equals(column.name()))
-                                .anyMatch(PersonalValues::in));
+                        || protection.linked().contains(column.name())
+                        || samples(column).stream().anyMatch(PersonalValues::in));
+    }
+
+    private List<ColumnProfile> samples(DeclaredColumn column) {
+        return protection.samples().stream().filter(it -> it.name().equals(column.name())).toList();
+    }
+
+    private ProposedMask mask(DeclaredColumn column) {
+        return personal(column) && !protection.unmasked().contains(column.name())
+                ? ProposedMask.of(javaType(column), key.contains(column), protection.secret())
+                : ProposedMask.NONE;
+    }
+
+    private static String javaType(DeclaredColumn column) {
+        DataType element = column.type().element();
+        return element != null && array(column)
+                ? RecordTypes.container(true, type(element))
+                : type(column.type());
     }
 
     /** Returns whether the column can contain an empty or blank string. */
@@ -220,13 +236,7 @@ final class SchemaProposal {
         if (!component.annotation().isEmpty()) {
             marks.add(component.annotation());
         }
-        DataType element = column.type().element();
-        String type =
-                element != null && array(column)
-                        ? RecordTypes.container(true, type(element))
-                        : type(column.type());
-        String secret = personal(column) ? protection.secret() : "";
-        ProposedMask mask = ProposedMask.of(type, key.contains(column), secret);
+        ProposedMask mask = mask(column);
         if ((column.required() || key.contains(column)) && blank(column)) {
             marks.add("@Required(blank = true)");
         } else if (column.required() && !key.contains(column) && mask != ProposedMask.NULL) {
@@ -238,7 +248,7 @@ final class SchemaProposal {
             marks.add("@Unique");
         }
         if (personal(column)) {
-            marks.add(mask.marks(secret));
+            marks.add(mask.marks(protection.secret()));
         }
         // The target's column is created from these rules, which a pseudonym would violate.
         if (mask == ProposedMask.NONE && !column.values().isEmpty() && enumerable(column)) {
@@ -248,7 +258,7 @@ final class SchemaProposal {
                 && tested(column) == Kind.STRING) {
             marks.add("@Length(max = " + column.length() + ")");
         }
-        marks.add(type);
+        marks.add(javaType(column));
         return comment(column) + "        " + String.join(" ", marks) + " " + component.name();
     }
 

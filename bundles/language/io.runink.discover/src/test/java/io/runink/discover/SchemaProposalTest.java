@@ -12,6 +12,7 @@ import io.runink.api.discover.Discovery.Protection;
 import io.runink.api.discover.Discovery.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,29 @@ final class SchemaProposalTest {
                         "  @Unique @Pii @Mask(value = Masking.PSEUDONYM, key = \"k\") String email,",
                         "  @Pii @Mask(Masking.NULL) Long phone,",
                         "  @Pii @Mask(value = Masking.GENERALIZE, to = \"year\") LocalDate birthDate");
+    }
+
+    @Test
+    void aLinkedColumnIsMaskedUnlessItsJoinForbidsThat() {
+        List<DeclaredColumn> columns =
+                List.of(
+                        new DeclaredColumn(
+                                "author", TEXT, "", false, false, 0, false, 20, List.of(), ""),
+                        column("payer", DataType.of(Kind.INT64)));
+        Protection linked =
+                new Protection("k", List.of(), Set.of("author", "payer"), Set.of("payer"));
+
+        Proposal proposal =
+                new DiscoveryComponent().propose(new Schema("t", Map.of(), columns), linked);
+
+        assertThat(proposal.java())
+                .contains(
+                        "  @Pii @Mask(value = Masking.PSEUDONYM, key = \"k\") String author,",
+                        "  @Pii Long payer");
+        assertThat(proposal.doubts())
+                .singleElement()
+                .asString()
+                .startsWith("Column 'payer' is personal, but is not masked");
     }
 
     @Test

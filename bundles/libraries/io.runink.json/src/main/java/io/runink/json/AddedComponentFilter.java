@@ -21,6 +21,7 @@ import io.runink.api.deploy.Backfill;
 import io.runink.api.deploy.Deployment;
 import io.runink.api.deploy.Moments;
 import io.runink.api.deploy.News;
+import io.runink.api.discover.ColumnProfile;
 import io.runink.api.herd.Herd;
 import io.runink.api.notice.Notice;
 import io.runink.api.plan.Assignment;
@@ -104,6 +105,7 @@ final class AddedComponentFilter extends NopAnnotationIntrospector {
                     Map.entry(Moments.Decided.class, Set.of("partition")),
                     Map.entry(BarnRecord.HookCalled.class, Set.of("user")),
                     Map.entry(RunPolicy.class, Set.of("step")),
+                    Map.entry(ColumnProfile.class, Set.of("embedded")),
                     Map.entry(Principal.class, Set.of("groups")));
 
     /**

@@ -41,6 +41,23 @@ final class DuckdbCatalog {
             """
                     .formatted(Catalogue.KEY_POSITION, NAME);
 
+    /** A foreign key cannot refer to another schema, and can spell its names in another case. */
+    private static final String REFERENCES =
+            """
+            SELECT if(k.schema_name = 'main', '', k.schema_name || '.') AS prefix, k.table_name,
+                c.column_name AS child, p.table_name AS referenced_table, p.column_name AS parent
+            FROM (SELECT *, unnest(constraint_column_names) AS child,
+                    unnest(referenced_column_names) AS parent
+                FROM duckdb_constraints() WHERE constraint_type = 'FOREIGN KEY') k
+            JOIN duckdb_columns() c ON c.table_oid = k.table_oid
+                AND lower(c.column_name) = lower(k.child)
+            JOIN duckdb_columns() p ON p.schema_oid = k.schema_oid
+                AND lower(p.table_name) = lower(k.referenced_table)
+                AND lower(p.column_name) = lower(k.parent)
+            WHERE k.database_name = current_database()
+            ORDER BY k.constraint_index, c.column_index
+            """;
+
     private DuckdbCatalog() {}
 
     static List<Map<String, String>> load(SourceContext context) throws IOException {
@@ -48,7 +65,7 @@ final class DuckdbCatalog {
         try (CopiedFile file = CopiedFile.of(context.input(), context.uri());
                 DuckDatabase database = open(file, context)) {
             if (table.isEmpty()) {
-                return rows(database, TABLES);
+                return tables(database);
             }
             List<Map<String, String>> columns =
                     rows(database, COLUMNS.formatted(table.replace("'", "''")));
@@ -60,6 +77,29 @@ final class DuckdbCatalog {
             }
             return columns;
         }
+    }
+
+    private static List<Map<String, String>> tables(DuckDatabase database) {
+        Map<String, List<Catalogue.Reference>> references = new HashMap<>();
+        for (Map<String, String> it : rows(database, REFERENCES)) {
+            String prefix = it.getOrDefault("prefix", "");
+            references
+                    .computeIfAbsent(prefix + it.get("table_name"), _ -> new ArrayList<>())
+                    .add(
+                            new Catalogue.Reference(
+                                    it.getOrDefault("child", ""),
+                                    prefix + it.get("referenced_table"),
+                                    it.getOrDefault("parent", ""),
+                                    true));
+        }
+        List<Map<String, String>> tables = rows(database, TABLES);
+        for (Map<String, String> it : tables) {
+            it.put(
+                    Catalogue.REFERENCES,
+                    Catalogue.Reference.json(
+                            references.getOrDefault(it.get(Catalogue.NAME), List.of())));
+        }
+        return tables;
     }
 
     private static DuckDatabase open(CopiedFile file, SourceContext context) {

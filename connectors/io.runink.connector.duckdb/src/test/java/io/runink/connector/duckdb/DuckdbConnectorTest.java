@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.runink.api.contract.Contract;
 import io.runink.api.contract.DataType;
 import io.runink.api.contract.Field;
+import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.Malformation;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.RowBatch;
@@ -13,6 +14,7 @@ import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
 import io.runink.spi.contract.ValueText;
+import io.runink.spi.format.ContractDraft;
 import io.runink.spi.secret.Secrets;
 import io.runink.tck.ConnectorPromises;
 import io.runink.tck.ConnectorSuite;
@@ -61,23 +63,47 @@ final class DuckdbConnectorTest {
         return file;
     }
 
+    private static SourceContext context(InputStream input, Contract contract, String... table) {
+        return new SourceContext(
+                "duckdb:///shop.duckdb",
+                input,
+                contract,
+                Map.of(),
+                Secrets.NONE,
+                Network.NONE,
+                table.length == 0 ? Map.of() : Map.of("table", List.of(table)),
+                SourceColumns.of(contract));
+    }
+
     private static List<List<@Nullable String>> read(
             InputStream input, Contract contract, String... table) throws IOException {
-        SourceContext context =
-                new SourceContext(
-                        "duckdb:///shop.duckdb",
-                        input,
-                        contract,
-                        Map.of(),
-                        Secrets.NONE,
-                        Network.NONE,
-                        table.length == 0 ? Map.of() : Map.of("table", List.of(table)),
-                        SourceColumns.of(contract));
         try (input;
-                SourceReader reader = new DuckdbConnector().source(context)) {
+                SourceReader reader =
+                        new DuckdbConnector().source(context(input, contract, table))) {
             return ConnectorSuite.readAll(reader, contract, 100).rows().stream()
                     .map(ConnectorSuite.Row::values)
                     .toList();
+        }
+    }
+
+    @Test
+    void theCatalogHasTheForeignKeys() throws Exception {
+        Path file =
+                file(
+                        "CREATE SCHEMA crm",
+                        "CREATE TABLE crm.Users (Org INT, Login TEXT, PRIMARY KEY (org, login))",
+                        "CREATE TABLE crm.posts (o INT, Author TEXT, FOREIGN KEY (o, author) REFERENCES crm.users (ORG, login))");
+        List<Catalogue.Reference> references =
+                List.of(
+                        new Catalogue.Reference("o", "crm.Users", "Org", true),
+                        new Catalogue.Reference("Author", "crm.Users", "Login", true));
+
+        try (InputStream input = new FileInputStream(file.toFile())) {
+            Contract any =
+                    new ContractDraft("any").column("name", DataType.parse("string")).build();
+            assertThat(DuckdbCatalog.load(context(input, any)))
+                    .map(it -> it.get(Catalogue.REFERENCES))
+                    .containsExactly("[]", Catalogue.Reference.json(references));
         }
     }
 

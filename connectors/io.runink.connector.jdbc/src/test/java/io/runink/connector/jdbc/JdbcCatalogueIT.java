@@ -8,6 +8,7 @@ import static io.runink.connector.jdbc.Datasets.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.contract.Contract;
+import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.SourceReader;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,23 @@ final class JdbcCatalogueIT {
                                     "since string"))
                     .contains("sold_orders|table|What was sold|2|number,region|at")
                     .anyMatch(row -> row.startsWith("sold_paid|view|"));
+        }
+    }
+
+    @Test
+    void aTableListsItsForeignKeysAndWhetherTheyIgnoreCase() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE sold_by (a varchar(9) COLLATE utf8mb4_bin, b varchar(9) COLLATE utf8mb4_general_ci, PRIMARY KEY (a, b))",
+                "CREATE TABLE sold_to (x varchar(20) COLLATE utf8mb4_bin, y varchar(20) COLLATE utf8mb4_general_ci,"
+                        + " FOREIGN KEY (x, y) REFERENCES sold_by (a, b))");
+        List<Catalogue.Reference> references =
+                List.of(
+                        new Catalogue.Reference("x", "sold_by", "a", true),
+                        new Catalogue.Reference("y", "sold_by", "b", false));
+
+        for (Datasets it : BOTH) {
+            assertThat(catalogue(it, "", "name string", "references string"))
+                    .contains("sold_by|[]", "sold_to|" + Catalogue.Reference.json(references));
         }
     }
 

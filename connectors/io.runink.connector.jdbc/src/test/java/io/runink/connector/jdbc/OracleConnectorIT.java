@@ -12,6 +12,7 @@ import io.runink.connector.jdbc.write.StagingGroup;
 import io.runink.relational.Connections;
 import io.runink.relational.FailureKind;
 import io.runink.relational.Login;
+import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.SinkCommitter;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.connector.SourceReader;
@@ -204,14 +205,23 @@ final class OracleConnectorIT {
     void itsTablesAreListedByTheNamesThatAddressesHave() throws Exception {
         server.execute(
                 "CREATE TABLE orders (id NUMBER(18) PRIMARY KEY, \"At\" TIMESTAMP(6))",
-                "CREATE TABLE \"Mixed\" (id NUMBER(18))");
-        Contract contract = contract("name string", "rows string", "key string", "since string");
+                "CREATE TABLE \"Mixed\" (id NUMBER(18) REFERENCES orders)");
+        Contract contract =
+                contract(
+                        "name string",
+                        "rows string",
+                        "key string",
+                        "since string",
+                        "references string");
+        Catalogue.Reference id = new Catalogue.Reference("ID", "PUBLIC.ORDERS", "ID", true);
         try (SourceReader reader =
                 datasets.connector()
                         .catalogue(
                                 Datasets.source(datasets.address(""), contract, options(), ""))) {
             assertThat(Datasets.all(reader, contract).all())
-                    .contains("PUBLIC.ORDERS|2|ID|At", "PUBLIC.\"Mixed\"|-|-|-");
+                    .contains(
+                            "PUBLIC.ORDERS|2|ID|At|[]",
+                            "PUBLIC.\"Mixed\"|-|-|-|" + Catalogue.Reference.json(List.of(id)));
         }
         Contract column = contract("name string", "type string", "local string");
         try (SourceReader reader =

@@ -8,6 +8,7 @@ import static io.runink.connector.postgres.Datasets.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.runink.api.contract.Contract;
+import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.SourceReader;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,33 @@ final class PostgresCatalogueIT {
                 .contains(
                         "\"web.shop\".orders|table|What was sold|50|number,region|at",
                         "\"web.shop\".paid|view|-|-|-|-");
+    }
+
+    @Test
+    void aTableListsItsForeignKeysAndThoseOfItsPartitionsAndAncestors() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE linked (r text, n bigint, FOREIGN KEY (n, r) REFERENCES \"web.shop\".orders)",
+                "CREATE TABLE linked_heir () INHERITS (linked)",
+                "CREATE TABLE linked_parts (\"a\"\"b\" text) PARTITION BY LIST (\"a\"\"b\")",
+                "CREATE TABLE linked_part PARTITION OF linked_parts DEFAULT",
+                "ALTER TABLE linked_part ADD FOREIGN KEY (\"a\"\"b\") REFERENCES \"web.shop\".orders (email)");
+        String orders = "\"web.shop\".orders";
+        String composite =
+                Catalogue.Reference.json(
+                        List.of(
+                                new Catalogue.Reference("n", orders, "number", true),
+                                new Catalogue.Reference("r", orders, "region", true)));
+
+        assertThat(catalogue("", "name string", "references string"))
+                .contains(
+                        orders + "|[]",
+                        "public.linked|" + composite,
+                        "public.linked_heir|" + composite,
+                        "public.linked_parts|"
+                                + Catalogue.Reference.json(
+                                        List.of(
+                                                new Catalogue.Reference(
+                                                        "a\"b", orders, "email", true))));
     }
 
     @Test

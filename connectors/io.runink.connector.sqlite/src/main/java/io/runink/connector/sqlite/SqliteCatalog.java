@@ -4,6 +4,7 @@ import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.SourceContext;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class SqliteCatalog {
         String wanted = context.option("table").orElse("");
         DatabaseFile file = DatabaseFile.of(context.input());
         List<Map<String, String>> tables = new ArrayList<>();
+        Map<String, TableDefinition> definitions = new HashMap<>();
         for (TableCursor schema = new TableCursor(file, SCHEMA); schema.next(); ) {
             List<Value> row = Value.row(schema.values(), file.encoding());
             if (row.size() >= 5
@@ -33,10 +35,60 @@ final class SqliteCatalog {
                     TableDefinition table = TableDefinition.parse(sql);
                     return table.columns().stream().map(it -> describe(it, table)).toList();
                 }
-                tables.add(Map.of(Catalogue.NAME, name, Catalogue.KIND, kind(type, root, sql)));
+                if (root != 0) {
+                    definitions.put(name, TableDefinition.parse(sql));
+                }
+                tables.add(
+                        new HashMap<>(
+                                Map.of(
+                                        Catalogue.NAME,
+                                        name,
+                                        Catalogue.KIND,
+                                        kind(type, root, sql))));
+            }
+        }
+        for (Map<String, String> it : tables) {
+            TableDefinition table = definitions.get(it.get(Catalogue.NAME));
+            if (table != null) {
+                it.put(
+                        Catalogue.REFERENCES,
+                        Catalogue.Reference.json(references(table, definitions)));
             }
         }
         return List.copyOf(tables);
+    }
+
+    /** SQLite accepts a foreign key to a table that does not exist. It is omitted. */
+    static List<Catalogue.Reference> references(
+            TableDefinition child, Map<String, TableDefinition> all) {
+        List<Catalogue.Reference> references = new ArrayList<>();
+        for (TableDefinition.ForeignKey key : child.foreignKeys()) {
+            all.forEach((name, parent) -> {
+                List<String> referenced =
+                        key.referenced().isEmpty() ? parent.primaryKey() : key.referenced();
+                if (name.equalsIgnoreCase(key.table())
+                        && referenced.size() == key.columns().size()) {
+                    for (int i = 0; i < referenced.size(); i++) {
+                        references.add(
+                                new Catalogue.Reference(
+                                        spelled(child, key.columns().get(i)),
+                                        name,
+                                        spelled(parent, referenced.get(i)),
+                                        true));
+                    }
+                }
+            });
+        }
+        return references;
+    }
+
+    /** A constraint can spell a name in another case than the column's definition. */
+    private static String spelled(TableDefinition table, String column) {
+        return table.columns().stream()
+                .map(TableDefinition.Column::name)
+                .filter(column::equalsIgnoreCase)
+                .findFirst()
+                .orElse(column);
     }
 
     /** The rules are SQLite's for the affinity of a column, which values need not follow. */

@@ -15,9 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param computed the names of the virtual generated columns, which the file does not store
  * @param byId whether rows are stored by row ID
  * @param primaryKey the names of its columns, in lowercase
+ * @param foreignKeys as the statement spells them
  */
 record TableDefinition(
-        List<Column> columns, List<String> computed, boolean byId, List<String> primaryKey) {
+        List<Column> columns,
+        List<String> computed,
+        boolean byId,
+        List<String> primaryKey,
+        List<ForeignKey> foreignKeys) {
 
     /** The keywords that start a table constraint rather than a column. */
     private static final Set<String> CONSTRAINTS =
@@ -31,6 +36,13 @@ record TableDefinition(
      * @param defaultValue the value in rows that predate the column, or null if it is not a literal
      */
     record Column(String name, String type, boolean id, @Nullable Value defaultValue) {}
+
+    /**
+     * A foreign key.
+     *
+     * @param referenced empty for the primary key of the table
+     */
+    record ForeignKey(List<String> columns, String table, List<String> referenced) {}
 
     static TableDefinition parse(String sql) {
         List<Token> tokens = SqlTokens.of(sql);
@@ -66,7 +78,37 @@ record TableDefinition(
                         .filter(it -> !it.isEmpty() && !constraint(it) && !stored(it))
                         .map(it -> it.getFirst().text())
                         .toList();
-        return new TableDefinition(columns, computed, byId, primaryKey(parts));
+        return new TableDefinition(columns, computed, byId, primaryKey(parts), foreignKeys(parts));
+    }
+
+    private static List<ForeignKey> foreignKeys(List<List<Token>> parts) {
+        List<ForeignKey> keys = new ArrayList<>();
+        for (List<Token> part : parts) {
+            // A column can have several, and table constraints need no commas between them.
+            List<String> columns = part.stream().limit(1).map(Token::text).toList();
+            for (int i = 0; i + 1 < part.size(); i++) {
+                if (part.get(i).is("FOREIGN")) {
+                    columns = names(part, i + 2);
+                } else if (part.get(i).is("REFERENCES")) {
+                    keys.add(new ForeignKey(columns, part.get(i + 1).text(), names(part, i + 2)));
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Returns the names in the parentheses that open at an index; none if there are none. */
+    private static List<String> names(List<Token> part, int open) {
+        List<String> names = new ArrayList<>();
+        if (open < part.size() && part.get(open).is("(")) {
+            // A collation or a direction can follow each name.
+            for (int i = open + 1; i < part.size() && !part.get(i).is(")"); i++) {
+                if (i == open + 1 || part.get(i - 1).is(",")) {
+                    names.add(part.get(i).text());
+                }
+            }
+        }
+        return names;
     }
 
     private static List<String> primaryKey(List<List<Token>> parts) {
@@ -76,12 +118,7 @@ record TableDefinition(
             if (primary >= 0 && !constraint(part)) {
                 names.add(part.getFirst().text());
             } else if (primary >= 0) {
-                // A collation or a direction can follow each name.
-                for (int i = primary + 3; i < part.size() && !part.get(i).is(")"); i++) {
-                    if (i == primary + 3 || part.get(i - 1).is(",")) {
-                        names.add(part.get(i).text());
-                    }
-                }
+                names.addAll(names(part, primary + 2));
             }
         }
         return names.stream().map(it -> it.toLowerCase(Locale.ROOT)).toList();

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.runink.api.contract.Contract;
+import io.runink.api.contract.DataType;
 import io.runink.api.error.RuninkException;
+import io.runink.spi.connector.Catalogue;
 import io.runink.spi.connector.Network;
 import io.runink.spi.connector.RowBatch;
 import io.runink.spi.connector.SourceColumns;
 import io.runink.spi.connector.SourceContext;
 import io.runink.spi.connector.SourceReader;
+import io.runink.spi.format.ContractDraft;
 import io.runink.spi.secret.Secrets;
 import io.runink.tck.ConnectorPromises;
 import io.runink.tck.ConnectorSuite;
@@ -68,6 +71,25 @@ final class SqliteConnectorTest {
             return ConnectorSuite.readAll(reader, contract, 100).rows().stream()
                     .map(ConnectorSuite.Row::values)
                     .toList();
+        }
+    }
+
+    @Test
+    void theCatalogHasTheForeignKeysWithTheNamesOfTheirDefinitions() throws Exception {
+        Path file =
+                file(
+                        "CREATE TABLE Users (Org INT, Login TEXT UNIQUE, PRIMARY KEY (org, login))",
+                        "CREATE TABLE posts (o INT, Author TEXT REFERENCES users (LOGIN) ON DELETE CASCADE,"
+                                + " gone TEXT REFERENCES missing, FOREIGN KEY (o, author) REFERENCES \"users\")");
+        Catalogue.Reference author = new Catalogue.Reference("Author", "Users", "Login", true);
+        Catalogue.Reference org = new Catalogue.Reference("o", "Users", "Org", true);
+
+        try (InputStream input = new FileInputStream(file.toFile())) {
+            Contract any =
+                    new ContractDraft("any").column("name", DataType.parse("string")).build();
+            assertThat(SqliteCatalog.load(context(input, any)))
+                    .map(it -> it.get(Catalogue.REFERENCES))
+                    .containsExactly("[]", Catalogue.Reference.json(List.of(author, org, author)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.runink.slice.source;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.runink.api.discover.ColumnProfile;
@@ -60,6 +61,9 @@ final class ColumnProfiler {
     /** The sample size, which estimates quantiles to within about two percent. */
     private static final int SAMPLED_MAX = 2_000;
 
+    /** The number of JSON documents in text that are parsed, which is enough to classify them. */
+    private static final int EMBEDDED_MAX = 1_000;
+
     private final String name;
     private final Map<String, ColumnProfiler> members = new LinkedHashMap<>();
 
@@ -68,6 +72,9 @@ final class ColumnProfiler {
 
     /** Whether some members were not profiled. */
     private boolean incomplete;
+
+    /** Has the JSON documents that are stored as text as its elements; null until one is seen. */
+    private @Nullable ColumnProfiler embedded;
 
     private final ProfileBudget budget;
     private final ValueFormDetector detector;
@@ -102,14 +109,41 @@ final class ColumnProfiler {
         this.unique = new UniqueValues(budget.hashes);
     }
 
-    /** Adds a JSON object or array and its contents to the profile. */
+    /** Adds a JSON value and its contents. A database's JSON column can also have scalars. */
     void addNested(String value) {
-        add(value, value.stripLeading().startsWith("{") ? Form.OBJECT : Form.ARRAY);
         try (JsonParser parser = JSON.createParser(value)) {
-            parser.nextToken();
-            inside(parser, 1);
+            JsonToken first = parser.nextToken();
+            if (first.isStructStart()) {
+                add(value, first == JsonToken.START_OBJECT ? Form.OBJECT : Form.ARRAY);
+                inside(parser, 1);
+            } else {
+                value(parser, 0);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("the connector returned invalid JSON", e);
+        }
+    }
+
+    /** Profiles the contents of a text that may be JSON, in which personal data is sought. */
+    private void addEmbedded(String value, Form form) {
+        ProfileBudget own = budget.embedded;
+        boolean string = value.startsWith("\"") && value.endsWith("\"");
+        if (own == null || !(string || form == Form.OBJECT || form == Form.ARRAY)) {
+            return;
+        }
+        if (embedded == null) {
+            embedded = new ColumnProfiler(name, own, detector);
+        }
+        if (embedded.nested < EMBEDDED_MAX) {
+            try (JsonParser parser = JSON.createParser("[" + value + "]")) {
+                parser.nextToken();
+                embedded.inside(parser, 0);
+            } catch (JsonParseException _) {
+                // Text in brackets need not be JSON. The members before the error remain counted.
+            } catch (IOException _) {
+                // The document exceeds a limit of the parser.
+                embedded.incomplete = true;
+            }
         }
     }
 
@@ -156,7 +190,9 @@ final class ColumnProfiler {
 
     /** Adds a value whose type the source does not know. */
     void add(String value) {
-        add(value, detector.of(value));
+        Form form = detector.of(value);
+        addEmbedded(value, form);
+        add(value, form);
     }
 
     /** Adds a value that the source stores as a number. */
@@ -167,6 +203,7 @@ final class ColumnProfiler {
     /** Adds a value that the source stores as text, and that is therefore no number or Boolean. */
     void addText(String value) {
         Form form = detector.of(value);
+        addEmbedded(value, form);
         if (PLAIN.contains(form) || COMMAS.contains(form)) {
             add(value, Form.PADDED);
         } else {
@@ -345,7 +382,8 @@ final class ColumnProfiler {
                 forms(),
                 frequent(),
                 members(),
-                quantiles());
+                quantiles(),
+                embedded == null ? List.of() : embedded.members());
     }
 
     /**

@@ -71,6 +71,16 @@ final class AllColumnsTest {
     }
 
     @Test
+    void theScalarsOfAJsonColumnAreProfiledAsValues() {
+        ColumnProfiler profiler =
+                new ColumnProfiler("doc", new ProfileBudget(), new ValueFormDetector(List.of()));
+        List.of("\"a@example.org\"", "7", "{}").forEach(profiler::addNested);
+
+        assertThat(profiler.profile(3).forms())
+                .isEqualTo(Map.of("email", 1L, "whole", 1L, "object", 1L));
+    }
+
+    @Test
     void aMatchInOneFileDoesNotRevealAFileWithoutAHeader() {
         HiddenColumns hidden = new HiddenColumns(columns, Map.of("hide", List.of("email")));
         assertThat(hidden.contains(columns.header(List.of("id", "email"))[0])).isFalse();

@@ -53,7 +53,7 @@ public record TableSelection(List<ExternalDataset> tables, List<String> skipped)
                     || excluded.stream().anyMatch(one -> matches(one, it))) {
                 continue;
             }
-            if (it.name().matches("(?s).*([{}\\p{Cntrl}]|\\.\\.).*")) {
+            if (!addressable(it.name())) {
                 skipped.add(it.name() + " (name not valid in a URI)");
             } else if (COPIED.contains(it.kind())
                     || (!it.kind().equals(Catalogue.UNREADABLE)
@@ -69,6 +69,11 @@ public record TableSelection(List<ExternalDataset> tables, List<String> skipped)
                     "check the user's privileges, or name a view with --table");
         }
         return new TableSelection(tables, skipped);
+    }
+
+    /** Returns whether a URI can contain the name of a table. */
+    public static boolean addressable(String name) {
+        return !name.matches("(?s).*([{}\\p{Cntrl}]|\\.\\.).*");
     }
 
     /** Fails if none of the selected tables has the key that change capture requires. */

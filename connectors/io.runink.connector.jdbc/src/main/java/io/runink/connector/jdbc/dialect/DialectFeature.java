@@ -6,6 +6,8 @@ public enum DialectFeature {
     SCHEMAS,
     /** Unquoted names are folded to uppercase. */
     CAPITALS,
+    /** Strings are assumed to be compared without case, which is the default collation. */
+    CASELESS,
     /** An empty string is NULL. */
     EMPTY_IS_NULL,
     /** A replica reports its delay as MySQL does. */

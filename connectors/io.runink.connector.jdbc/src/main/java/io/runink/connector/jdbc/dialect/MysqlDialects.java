@@ -65,6 +65,11 @@ public final class MysqlDialects {
                                             + " column_default FROM information_schema.columns"
                                             + OF_TABLE),
                             entry(
+                                    Sql.CASELESS,
+                                    "SELECT column_name FROM information_schema.columns"
+                                            + OF_TABLE
+                                            + " AND RIGHT(collation_name, 3) = '_ci'"),
+                            entry(
                                     Sql.PARTITIONING,
                                     "SELECT partition_expression"
                                             + " FROM information_schema.partitions"

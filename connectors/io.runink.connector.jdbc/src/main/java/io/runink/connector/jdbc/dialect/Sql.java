@@ -23,6 +23,8 @@ public enum Sql {
      * characters and in UTF-8 bytes (or 0), the type, and the default.
      */
     COLUMNS,
+    /** Returns the columns of the table given as a parameter whose collation may ignore case. */
+    CASELESS,
 
     /**
      * Returns the columns of the table given as a parameter whose default is an expression, if the

@@ -199,7 +199,10 @@ public final class SqlServerDialect {
                                     "trustStoreType", "PKCS12",
                                     "trustStorePassword", "{key}")),
                     "\"",
-                    Set.of(DialectFeature.SCHEMAS, DialectFeature.BARE_COPIES),
+                    Set.of(
+                            DialectFeature.SCHEMAS,
+                            DialectFeature.CASELESS,
+                            DialectFeature.BARE_COPIES),
                     STATEMENTS,
                     TYPES,
                     DEFINITIONS,

@@ -1,5 +1,6 @@
 package io.runink.connector.jdbc.read;
 
+import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
@@ -76,9 +77,36 @@ record CatalogEntries(Connection connection, DatasetUri address) {
             row.put(Catalogue.BYTES, size.getLast());
             row.put(Catalogue.KEY, String.join(",", metadata.primaryKey(table.name())));
             row.put(Catalogue.SINCE, times(its));
+            if (!table.view()) {
+                row.put(Catalogue.REFERENCES, references(metadata, table.name()));
+            }
             tables.add(known(row));
         }
         return tables;
+    }
+
+    private String references(TableMetadata metadata, String table) throws SQLException {
+        Dialect dialect = address.dialect();
+        List<Catalogue.Reference> all = new ArrayList<>();
+        List<TableMetadata.Reference> keys = metadata.references(table);
+        Set<String> caseless = keys.isEmpty() ? Set.of() : rows(Sql.CASELESS, table).keySet();
+        for (TableMetadata.Reference key : keys) {
+            // Without schemas, a table of another database must not pass for one of this database.
+            String parent =
+                    dialect.has(DialectFeature.SCHEMAS) || metadata.contains(key.schema())
+                            ? address.written(key.schema(), key.table())
+                            : key.schema() + "." + key.table();
+            key.columns()
+                    .forEach((column, referenced) ->
+                            all.add(
+                                    new Catalogue.Reference(
+                                            column,
+                                            parent,
+                                            referenced,
+                                            !dialect.has(DialectFeature.CASELESS)
+                                                    && !caseless.contains(column))));
+        }
+        return Catalogue.Reference.json(all);
     }
 
     /** Any privilege makes a table visible, even one that does not permit a read. */

@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +58,32 @@ public final class CatalogReader {
     private static List<Map<String, String>> tables(Connection connection) throws SQLException {
         List<Map<String, String>> tables =
                 Connections.list(connection, CatalogSql.TABLES, CatalogReader::byLabel);
+        Map<String, List<Catalogue.Reference>> references = new HashMap<>();
+        for (List<String> it : Connections.rows(connection, CatalogSql.REFERENCES)) {
+            references
+                    .computeIfAbsent(written(it.get(0), it.get(1)), _ -> new ArrayList<>())
+                    .add(
+                            new Catalogue.Reference(
+                                    it.get(2),
+                                    written(it.get(3), it.get(4)),
+                                    it.get(5),
+                                    it.get(6).equals("t")));
+        }
         for (Map<String, String> it : tables) {
-            String schema = String.valueOf(it.remove("schema"));
-            String name = DatasetUri.written(String.valueOf(it.get(Catalogue.NAME)));
-            it.put(Catalogue.NAME, DatasetUri.written(schema) + "." + name);
+            String name =
+                    written(
+                            String.valueOf(it.remove("schema")),
+                            String.valueOf(it.get(Catalogue.NAME)));
+            it.put(Catalogue.NAME, name);
+            it.put(
+                    Catalogue.REFERENCES,
+                    Catalogue.Reference.json(references.getOrDefault(name, List.of())));
         }
         return tables;
+    }
+
+    private static String written(String schema, String table) {
+        return DatasetUri.written(schema) + "." + DatasetUri.written(table);
     }
 
     private static List<Map<String, String>> describe(

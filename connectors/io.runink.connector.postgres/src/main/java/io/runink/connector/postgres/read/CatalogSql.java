@@ -71,5 +71,33 @@ final class CatalogSql {
             ORDER BY a.attnum
             """;
 
+    /**
+     * Lists the columns of all foreign keys. A partition stands for its table, and a table that
+     * inherits a column has the same kind of values, although it does not inherit the constraint.
+     */
+    static final String REFERENCES =
+            """
+            WITH RECURSIVE holder(id, relation) AS (
+              SELECT oid, coalesce(pg_partition_root(conrelid)::oid, conrelid)
+              FROM pg_constraint WHERE contype = 'f'
+              UNION SELECT h.id, i.inhrelid FROM holder h
+              JOIN pg_inherits i ON i.inhparent = h.relation
+              JOIN pg_class c ON c.oid = i.inhrelid AND NOT c.relispartition)
+            SELECT DISTINCT cn.nspname, c.relname, ca.attname, pn.nspname, p.relname, pa.attname,
+              NOT EXISTS (SELECT FROM pg_collation WHERE NOT collisdeterministic
+                AND oid IN (ca.attcollation, pa.attcollation))
+              AND NOT EXISTS (SELECT FROM pg_type t, pg_type b WHERE t.oid = pa.atttypid
+                AND b.oid IN (t.oid, t.typbasetype) AND b.typname = 'citext')
+            FROM holder h JOIN pg_constraint k ON k.oid = h.id
+            CROSS JOIN unnest(k.conkey, k.confkey) pair(child, parent)
+            JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = pair.child
+            JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = pair.parent
+            JOIN pg_class c ON c.oid = h.relation
+            JOIN pg_namespace cn ON cn.oid = c.relnamespace
+            JOIN pg_class p ON p.oid = coalesce(pg_partition_root(k.confrelid)::oid, k.confrelid)
+            JOIN pg_namespace pn ON pn.oid = p.relnamespace
+            ORDER BY 1, 2, 3, 4, 5, 6
+            """;
+
     private CatalogSql() {}
 }
