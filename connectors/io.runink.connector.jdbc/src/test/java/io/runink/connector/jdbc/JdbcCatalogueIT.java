@@ -60,19 +60,32 @@ final class JdbcCatalogueIT {
     }
 
     @Test
-    void aTableListsItsForeignKeysAndWhetherTheyIgnoreCase() throws Exception {
+    void aReadOnlyUserSeesForeignKeysAndWhetherTheyIgnoreCase() throws Exception {
         SERVER.execute(
                 "CREATE TABLE sold_by (a varchar(9) COLLATE utf8mb4_bin, b varchar(9) COLLATE utf8mb4_general_ci, PRIMARY KEY (a, b))",
                 "CREATE TABLE sold_to (x varchar(20) COLLATE utf8mb4_bin, y varchar(20) COLLATE utf8mb4_general_ci,"
-                        + " FOREIGN KEY (x, y) REFERENCES sold_by (a, b))");
+                        + " FOREIGN KEY (x, y) REFERENCES sold_by (a, b))",
+                "CREATE USER sold_reader IDENTIFIED BY '" + MariadbServer.PASSWORD + "'",
+                "GRANT SELECT ON shop.sold_by TO sold_reader",
+                "GRANT SELECT ON shop.sold_to TO sold_reader");
+        Contract contract = contract("name string", "references string");
         List<Catalogue.Reference> references =
                 List.of(
                         new Catalogue.Reference("x", "sold_by", "a", true),
                         new Catalogue.Reference("y", "sold_by", "b", false));
 
         for (Datasets it : BOTH) {
-            assertThat(catalogue(it, "", "name string", "references string"))
-                    .contains("sold_by|[]", "sold_to|" + Catalogue.Reference.json(references));
+            try (SourceReader reader =
+                    it.connector()
+                            .catalogue(
+                                    source(
+                                            it.address(""),
+                                            contract,
+                                            options("user=sold_reader"),
+                                            ""))) {
+                assertThat(Datasets.all(reader, contract).all())
+                        .contains("sold_by|[]", "sold_to|" + Catalogue.Reference.json(references));
+            }
         }
     }
 

@@ -1,9 +1,9 @@
 package io.runink.connector.jdbc.read;
 
-import io.runink.connector.jdbc.dialect.Dialect;
 import io.runink.connector.jdbc.dialect.DialectFeature;
 import io.runink.connector.jdbc.dialect.Sql;
 import io.runink.connector.jdbc.server.DatasetUri;
+import io.runink.connector.jdbc.server.ForeignKey;
 import io.runink.connector.jdbc.server.JdbcError;
 import io.runink.connector.jdbc.server.ServerFailures;
 import io.runink.connector.jdbc.server.TableMetadata;
@@ -61,6 +61,8 @@ record CatalogEntries(Connection connection, DatasetUri address) {
     private List<Map<String, String>> tables(
             TableMetadata metadata, Map<String, List<String>> sizes) throws SQLException {
         Map<String, Map<String, Facts>> columns = metadata.columns("%");
+        boolean schemas = address.dialect().has(DialectFeature.SCHEMAS);
+        Map<String, List<Catalogue.Reference>> flat = schemas ? Map.of() : references(metadata);
         List<Map<String, String>> tables = new ArrayList<>();
         for (TableMetadata.Table table : metadata.tables()) {
             Map<String, Facts> its = columns.get(table.name());
@@ -77,36 +79,59 @@ record CatalogEntries(Connection connection, DatasetUri address) {
             row.put(Catalogue.BYTES, size.getLast());
             row.put(Catalogue.KEY, String.join(",", metadata.primaryKey(table.name())));
             row.put(Catalogue.SINCE, times(its));
-            if (!table.view()) {
-                row.put(Catalogue.REFERENCES, references(metadata, table.name()));
-            }
+            List<Catalogue.Reference> references =
+                    schemas
+                            ? references(metadata, table.name())
+                            : flat.getOrDefault(table.name(), List.of());
+            row.put(Catalogue.REFERENCES, Catalogue.Reference.json(references));
             tables.add(known(row));
         }
         return tables;
     }
 
-    private String references(TableMetadata metadata, String table) throws SQLException {
-        Dialect dialect = address.dialect();
+    /** Returns the foreign keys of a table in a database that has schemas. */
+    private List<Catalogue.Reference> references(TableMetadata metadata, String table)
+            throws SQLException {
+        boolean exact = !address.dialect().has(DialectFeature.CASELESS);
         List<Catalogue.Reference> all = new ArrayList<>();
-        List<TableMetadata.Reference> keys = metadata.references(table);
-        Set<String> caseless = keys.isEmpty() ? Set.of() : rows(Sql.CASELESS, table).keySet();
-        for (TableMetadata.Reference key : keys) {
-            // Without schemas, a table of another database must not pass for one of this database.
-            String parent =
-                    dialect.has(DialectFeature.SCHEMAS) || metadata.contains(key.schema())
-                            ? address.written(key.schema(), key.table())
-                            : key.schema() + "." + key.table();
+        for (TableMetadata.Reference key : metadata.references(table)) {
+            String parent = address.written(key.schema(), key.table());
             key.columns()
                     .forEach((column, referenced) ->
-                            all.add(
-                                    new Catalogue.Reference(
-                                            column,
-                                            parent,
-                                            referenced,
-                                            !dialect.has(DialectFeature.CASELESS)
-                                                    && !caseless.contains(column))));
+                            all.add(new Catalogue.Reference(column, parent, referenced, exact)));
         }
-        return Catalogue.Reference.json(all);
+        return all;
+    }
+
+    /**
+     * Returns the foreign keys of MySQL or MariaDB, by table. Unlike the drivers' metadata, this
+     * needs no privilege other than SELECT.
+     */
+    private Map<String, List<Catalogue.Reference>> references(TableMetadata metadata)
+            throws SQLException {
+        Map<String, List<Catalogue.Reference>> all = new HashMap<>();
+        for (ForeignKey key : ForeignKey.all(connection)) {
+            if (!metadata.contains(key.child().database())) {
+                continue;
+            }
+            Set<String> caseless = rows(Sql.CASELESS, key.child().name()).keySet();
+            // A table of another database must not pass for one of this database.
+            String parent =
+                    metadata.contains(key.parent().database())
+                            ? key.parent().name()
+                            : key.parent().toString();
+            for (int i = 0; i < key.columns().size(); i++) {
+                String column = key.columns().get(i);
+                all.computeIfAbsent(key.child().name(), _ -> new ArrayList<>())
+                        .add(
+                                new Catalogue.Reference(
+                                        column,
+                                        parent,
+                                        key.referenced().get(i),
+                                        !caseless.contains(column)));
+            }
+        }
+        return all;
     }
 
     /** Any privilege makes a table visible, even one that does not permit a read. */
