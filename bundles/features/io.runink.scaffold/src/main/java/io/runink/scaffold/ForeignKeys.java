@@ -138,20 +138,17 @@ final class ForeignKeys {
         List<Link> links = listed.stream().flatMap(it -> links(it, named)).distinct().toList();
         Map<Column, Selected> selected = new HashMap<>();
         Set<Column> detected = new HashSet<>();
-        Set<Column> generated = new HashSet<>();
+        Set<Column> recognizable = new HashSet<>();
         for (Table table : tables) {
             table.personal().forEach(it -> detected.add(new Column(table.name(), it)));
             for (DeclaredColumn it : table.inspection().read()) {
                 Column column = new Column(table.name(), it.name());
+                boolean text = it.type().kind() == DataType.Kind.STRING;
                 int padding = PADDED.matcher(it.nativeType()).matches() ? it.length() : 0;
-                selected.put(
-                        column,
-                        new Selected(
-                                it.type().kind() == DataType.Kind.STRING,
-                                it.keyPosition() > 0,
-                                padding));
-                if (it.nativeType().matches("(?i)uuid|uniqueidentifier")) {
-                    generated.add(column);
+                selected.put(column, new Selected(text, it.keyPosition() > 0, padding));
+                // Only strings are recognized by their values, and a UUID never is.
+                if (text && !it.nativeType().matches("(?i)uuid|uniqueidentifier")) {
+                    recognizable.add(column);
                 }
             }
         }
@@ -161,13 +158,7 @@ final class ForeignKeys {
             if (group.stream().noneMatch(selected::containsKey)) {
                 continue;
             }
-            // Only strings are recognized by their values, and a UUID never is.
-            boolean values =
-                    group.stream()
-                            .anyMatch(it ->
-                                    selected.get(it) instanceof Selected own
-                                            && own.text()
-                                            && !generated.contains(it));
+            boolean values = group.stream().anyMatch(recognizable::contains);
             for (Column column : group.stream().filter(it -> !selected.containsKey(it)).toList()) {
                 others.computeIfAbsent(column.table(), _ -> new ArrayList<>()).add(column);
                 if (values) {

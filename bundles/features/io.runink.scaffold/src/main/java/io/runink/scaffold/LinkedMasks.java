@@ -126,11 +126,13 @@ final class LinkedMasks {
     }
 
     private boolean lacksPseudonyms(Column column) {
-        return selected.get(column) instanceof Selected it && !it.text();
+        Selected it = selected.get(column);
+        return it != null && !it.text();
     }
 
     private boolean key(Column column) {
-        return selected.get(column) instanceof Selected it && it.key();
+        Selected it = selected.get(column);
+        return it != null && it.key();
     }
 
     private boolean masked(Column column) {
@@ -171,7 +173,8 @@ final class LinkedMasks {
         boolean parentMasked = masked(link.parent());
         if (parent == null && !childMasked) {
             return child.text() && unknown.contains(link.parent())
-                    ? "which could not be inspected, and is not masked: if it is personal, add @Pii and a mask"
+                    ? "which could not be inspected, and is not masked: if it is"
+                            + " personal, add @Pii and a mask"
                     : "";
         }
         if (parent == null && child.text()) {
@@ -185,6 +188,7 @@ final class LinkedMasks {
         }
         return link.exact() && child.padding() == parent.padding()
                 ? ""
-                : "but values that differ in case, accents or trailing spaces get different pseudonyms, so a join of the copies omits their rows";
+                : "but values that differ in case, accents or trailing spaces"
+                        + " get different pseudonyms, so a join of the copies omits their rows";
     }
 }

@@ -75,12 +75,14 @@ final class PersonalValues {
     static String doubt(ColumnProfile column, boolean masked) {
         if (masked) {
             return inside(column)
-                    ? "has personal data inside, and is masked as a whole: its other members are lost, and no join can use them"
+                    ? "has personal data inside, and is masked as a whole: its other"
+                            + " members are lost, and no join can use them"
                     : "";
         }
         List<String> names = descendants(column).map(ColumnProfile::name).toList();
         if (names.contains(ColumnProfile.MORE)) {
-            return "has too many members or levels to inspect, and is not masked: if they are personal, add @Pii and a mask";
+            return "has too many members or levels to inspect, and is not masked:"
+                    + " if they are personal, add @Pii and a mask";
         }
         return names.stream().anyMatch(PersonalColumnNames::uncertain)
                 ? "has names among its members, and " + PersonalColumnNames.DOUBT

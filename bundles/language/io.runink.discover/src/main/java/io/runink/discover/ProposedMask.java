@@ -13,7 +13,8 @@ enum ProposedMask {
 
     /** The note on a personal column without a mask, for a user who asked for masks. */
     static final String DOUBT =
-            "is personal, but is not masked: rows are merged or joined by it, and only a string can have a pseudonym";
+            "is personal, but is not masked: rows are merged or joined by it,"
+                    + " and only a string can have a pseudonym";
 
     /**
      * Chooses the mask.
