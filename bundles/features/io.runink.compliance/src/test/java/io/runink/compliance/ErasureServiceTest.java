@@ -10,6 +10,7 @@ import io.runink.api.herd.Herd;
 import io.runink.api.run.RunOrigin;
 import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunStatus;
+import io.runink.compliance.report.EvidenceSigner;
 import io.runink.json.Json;
 import io.runink.service.Caller;
 import io.runink.service.ServiceError;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -195,6 +197,51 @@ final class ErasureServiceTest {
                 .hasMessageStartingWith(ComplianceError.ERASURE_OWN.code());
         assertThat(service.approve(bench.user("bob@example.com"), id).state())
                 .isEqualTo(ErasureState.DONE);
+    }
+
+    private void attest(String user, ErasureId id, String place, String reason) {
+        service.attest(
+                bench.user(user),
+                new ErasureService.AttestationQuery(id.erasure(), List.of(place), reason));
+    }
+
+    @Test
+    void onlyASecondUserCanAttestAndOnlyWhileTheErasureIsInForce() {
+        bench.barn.submit(new BarnCommand.PutPolicy(new Policy("inn", new TreeMap<>(), List.of())));
+        ErasurePlan plan =
+                service.plan(bench.user("Ann@example.com"), new ErasureQuery(GUEST, false, true));
+        ErasureId id = new ErasureId(Objects.requireNonNull(plan.request()));
+        assertThatThrownBy(() -> attest("bob", id, "inn/Copy", "checked"))
+                .hasMessageStartingWith(ComplianceError.BAD_ATTESTATION.code());
+        service.approve(bench.user("bob"), id);
+        bench.flows.clear();
+        Set<String> gaps = service.plan(owner, CERTIFY).remedies().keySet();
+
+        assertThat(gaps).contains("inn/Copy").hasSize(2);
+        assertThatThrownBy(() -> attest("ann@example.com", id, "inn/Copy", "checked"))
+                .hasMessageStartingWith(ComplianceError.ERASURE_OWN.code());
+        for (String reason : List.of(" ", "TEXT", "x".repeat(501))) {
+            assertThatThrownBy(() -> attest("bob", id, "inn/Copy", reason))
+                    .hasMessageStartingWith(ComplianceError.BAD_ATTESTATION.code());
+        }
+        for (String place : gaps) {
+            assertThat(service.plan(owner, CERTIFY).erased()).isFalse();
+            attest("bob", id, place, "checked");
+        }
+        assertThat(service.plan(owner, CERTIFY).passed()).isTrue();
+
+        service.requestLift(bench.user("bob"), id);
+        service.approveLift(bench.user("eve"), id);
+        assertThat(service.plan(owner, CERTIFY).erased()).isFalse();
+    }
+
+    @Test
+    void theVerdictIsNotSignedWithoutItsProof() {
+        ErasurePlan erased = service.plan(owner, CERTIFY);
+
+        assertThatThrownBy(
+                        () -> new EvidenceSigner(bench.decisionLog()).sign("erased", erased::with))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

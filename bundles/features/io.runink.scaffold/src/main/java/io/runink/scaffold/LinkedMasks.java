@@ -83,8 +83,11 @@ final class LinkedMasks {
             }
             Set<Column> marked = reachable(found, children);
             personal.addAll(marked);
+            // Without its parent, an unmasked key would retain no join.
             boolean surrogate =
-                    found.stream().allMatch(it -> SURROGATE.matcher(it.name()).matches());
+                    group.stream().anyMatch(this::key)
+                            && found.stream()
+                                    .allMatch(it -> SURROGATE.matcher(it.name()).matches());
             List<Column> keys =
                     marked.stream().filter(it -> lacksPseudonyms(it) && key(it)).toList();
             unmasked.addAll(surrogate ? marked : reachable(keys, children));

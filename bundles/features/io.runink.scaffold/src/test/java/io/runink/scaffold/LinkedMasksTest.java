@@ -60,6 +60,7 @@ final class LinkedMasksTest {
                     a key of a child    | b.x#*>a.x#!                 | a.x         | b.x     | cannot be joined
                     differing types     | b.x#>a.x*!                  | a.x b.x     |         | cannot be joined
                     a surrogate key     | b.phone_id#!>a.id#*         |             | b.phone_id |
+                    without its parent  | b.tax_id#!>a.id#-           | b.tax_id    |         | cannot be joined
                     """)
     void linkedColumnsShareTheirMaskOrTheirJoinIsReported(
             String name,

@@ -143,7 +143,8 @@ record SourceSearch(
                     node instanceof Node.Source ? Searches.Method.KEY : Searches.Method.OWN_KEY,
                     keys);
         } else {
-            searches.failed(by, node, String.join("; ", result.gaps()));
+            searches.doubted(
+                    by, node, by.dataset(context, node).uri(), String.join("; ", result.gaps()));
         }
         return result.rows();
     }

@@ -198,12 +198,12 @@ final class SubjectRows {
             }
             Map<String, String> unread = new TreeMap<>();
             rejected.find(herd, all, locations, unread);
-            unread.forEach(searches::failed);
+            unread.forEach(searches::doubted);
             searches.examined(Searches.REJECTED_ROWS);
             Stream.concat(all.stream(), pipelines.earlier().stream()).forEach(this::examineQueue);
             EarlierRuns.open(context, herd).forEach(searches::unreached);
             searches.examined(Searches.OPEN_RUNS);
-            earlier.unrecorded().forEach(searches::failed);
+            earlier.unrecorded().forEach(searches::doubted);
             new KeyInNames(context, key, searches).inDirectories(pipelines);
             new UndeclaredKeys(context, datasets.tracking(), search)
                     .gaps(all)
@@ -240,7 +240,7 @@ final class SubjectRows {
                 locations.loaded(by, inputs.files(by, source));
             }
         }
-        uncorrected.forEach(searches::failed);
+        uncorrected.forEach(searches::doubted);
         Optional<List<Path>> changed = inputs.changed(by);
         for (Node.Sink sink : by.sinks().toList()) {
             if (EarlierRuns.personal(by.dag())) {
@@ -425,8 +425,11 @@ final class SubjectRows {
         RowTracking.RunTracker run = track(by);
         List<Path> files = run.files(sink.name());
         if (remains && files.size() < run.present(sink.name())) {
-            searches.failed(
-                    by, sink, "it was modified after run '" + by.run().run() + "' wrote it");
+            searches.doubted(
+                    by,
+                    sink,
+                    dataset.uri(),
+                    "it was modified after run '" + by.run().run() + "' wrote it");
         }
         // Discarded output has no namespace.
         boolean exists = dataset.local() ? !files.isEmpty() : !dataset.namespace().isEmpty();
@@ -454,7 +457,7 @@ final class SubjectRows {
             List<TrackedRow> rows =
                     inFile.isEmpty() ? List.of() : run.in(file, sink.name(), inFile);
             if (rows.size() < inFile.size()) {
-                searches.failed(
+                searches.doubted(
                         by,
                         sink,
                         DatasetName.of(file).uri(),

@@ -48,8 +48,11 @@ record TableFindings(Map<Table, Result> results, boolean erased) {
         Searches searches = rows.searches();
         if (!result.failure().isEmpty()) {
             String what = erased && table.node() instanceof Node.Sink ? "erasure" : "search";
-            searches.failedFirst(
-                    table.by(), table.node(), "the " + what + " failed with " + result.failure());
+            searches.doubted(
+                    table.by(),
+                    table.node(),
+                    table.dataset().uri(),
+                    "the " + what + " failed with " + result.failure());
             return;
         }
         table.keys().forEach(it -> rows.compared().add(it.column().name()));
@@ -68,7 +71,7 @@ record TableFindings(Map<Table, Result> results, boolean erased) {
         }
         // Before the erasure, the table's own rows already show that one is needed.
         if (!result.retained().isEmpty() && (erased || result.rows() == 0)) {
-            searches.failedFirst(table.by(), table.node(), result.retained());
+            searches.doubted(table.by(), table.node(), table.dataset().uri(), result.retained());
         }
     }
 

@@ -59,9 +59,7 @@ final class Findings {
                         .collect(Collectors.toSet());
         this.failures =
                 searches.failures().stream()
-                        .filter(it ->
-                                it.subject() != Searches.Subject.DATASET
-                                        || !excluded.getOrDefault(it.place(), false))
+                        .filter(it -> !it.ofDataset() || !excluded.getOrDefault(it.place(), false))
                         .collect(Collectors.toCollection(ArrayList::new));
         new PersonalDatasets(context, records, herd, others, _ -> false)
                 .unrecorded(pipelines.parts())
@@ -133,9 +131,7 @@ final class Findings {
 
     List<Searches.Failure> failures(DatasetRecord record) {
         return failures.stream()
-                .filter(it ->
-                        it.subject() == Searches.Subject.DATASET
-                                && concerns(record, it.dataset(), it.place()))
+                .filter(it -> it.ofDataset() && concerns(record, it.dataset(), it.place()))
                 .toList();
     }
 
@@ -161,6 +157,11 @@ final class Findings {
                         .find(record.id())
                         .filter(it -> it.inAnyVersion().layers().contains(item.layer()))
                         .isEmpty();
+    }
+
+    /** Returns whether a search has shown that a dataset may have rows that its record lacks. */
+    boolean doubted(DatasetRecord record) {
+        return failures(record).stream().anyMatch(it -> it.subject() == Searches.Subject.CONTENT);
     }
 
     boolean hasErasableRows(DatasetRecord record) {

@@ -46,6 +46,7 @@ final class NotPersonal implements Evidence {
                 || layer == null
                 || scope.mayBePersonal(layer)
                 || scope.declaredPersonal(record)
+                || findings.doubted(record)
                 || findings.hasErasableRows(record)) {
             return Optional.empty();
         }
@@ -60,6 +61,8 @@ final class NotPersonal implements Evidence {
             var sinks = findings.uses(record.id(), layer.pipeline(), Node.Sink.class);
             proven =
                     !sinks.isEmpty()
+                            // Another writer may know that a column of this dataset is personal.
+                            && record.layers().stream().noneMatch(scope::mayBePersonal)
                             && inputs.stream().allMatch(it -> analyzed(it, scope))
                             && sinks.stream()
                                     .allMatch(it ->

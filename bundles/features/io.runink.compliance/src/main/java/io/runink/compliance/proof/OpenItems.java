@@ -136,6 +136,7 @@ public final class OpenItems {
         if (record == null
                 || layer == null
                 || !Rebuilt.eligible(item, scope)
+                || findings.doubted(record)
                 || !replaced(record, layer)
                 || !downstream.add(record.id())) {
             return false;

@@ -34,6 +34,7 @@ final class Rebuilt implements Evidence {
                 || layer == null
                 || !record.id().herd().equals(times.erasure().herd())
                 || !eligible(item, scope)
+                || times.findings().doubted(record)
                 || !times.findings().rows(record).isEmpty()) {
             return Optional.empty();
         }

@@ -67,7 +67,14 @@ public final class Searches {
 
     /** What a {@link Failure} concerns. */
     enum Subject {
+
+        /** The search cannot identify the person's rows there. Other evidence can replace it. */
         DATASET,
+
+        /**
+         * A dataset may have rows that its record does not describe, so a rebuild proves nothing.
+         */
+        CONTENT,
         PLACE,
 
         /** It ends by itself, or when a node is started, so nobody may attest it. */
@@ -79,7 +86,12 @@ public final class Searches {
      *
      * @param dataset null if only the place identifies it
      */
-    record Failure(String place, String why, Subject subject, @Nullable DatasetId dataset) {}
+    record Failure(String place, String why, Subject subject, @Nullable DatasetId dataset) {
+
+        boolean ofDataset() {
+            return subject == Subject.DATASET || subject == Subject.CONTENT;
+        }
+    }
 
     /**
      * Rows of the person.
@@ -142,9 +154,8 @@ public final class Searches {
         failed(by, node, by.dataset(context, node).uri(), why);
     }
 
-    /** Likewise, with a reason that is reported before those that are already known. */
-    public void failedFirst(PipelineRun by, Node node, String why) {
-        String uri = by.dataset(context, node).uri();
+    /** Records that a file or table may have other rows than runs have last written to it. */
+    public void doubted(PipelineRun by, Node node, String uri, String why) {
         String known =
                 failures.stream()
                         .filter(it -> it.place().equals(uri))
@@ -152,7 +163,7 @@ public final class Searches {
                         .findFirst()
                         .orElse("");
         failures.addFirst(
-                new Failure(uri, why + known, Subject.DATASET, dataset(by, node).orElse(null)));
+                new Failure(uri, why + known, Subject.CONTENT, dataset(by, node).orElse(null)));
     }
 
     /** Records why one of the files of a node was not searched to its end. */
@@ -160,9 +171,9 @@ public final class Searches {
         failures.add(new Failure(file, why, Subject.DATASET, dataset(by, node).orElse(null)));
     }
 
-    /** Records why a file or table was not searched to its end. */
-    public void failed(String uri, String why) {
-        failures.add(new Failure(uri, why, Subject.DATASET, null));
+    /** Records why a file may have rows of the person that no search has found. */
+    public void doubted(String uri, String why) {
+        failures.add(new Failure(uri, why, Subject.CONTENT, null));
     }
 
     /** Records a failure that no evidence for a dataset resolves, such as one in logs. */
