@@ -47,8 +47,10 @@ final class ErasureProofIT {
                 "INSERT INTO proof_source VALUES ('u-ada', 'ada@example.org', 'NO'), ('u-bob', 'bob@example.org', 'NO')");
         run(
                 "Load",
-                "@source(\"DB_source\", contract=\"User\", LOGIN)\n"
-                        + "@sink(\"DB_users\", mode=\"upsert\", schema=\"create\", reveal=\"email\", LOGIN)\n");
+                """
+                @source("DB_source", contract="User", LOGIN)
+                @sink("DB_users", mode="upsert", schema="create", reveal="email", LOGIN)
+                """);
     }
 
     private void run(String name, String tags) throws IOException {

@@ -16,11 +16,13 @@ final class CertificatePage {
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">
-            <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+            <meta http-equiv="Content-Security-Policy"
+                  content="default-src 'none'; style-src 'unsafe-inline'">
             <style>
             body { font: 11pt/1.4 system-ui, sans-serif; max-width: 60em; margin: 2em auto; }
             table { border-collapse: collapse; width: 100%; }
-            th, td { border-bottom: 1px solid #bbb; padding: .3em .8em .3em 0; text-align: left; vertical-align: top; }
+            th, td { border-bottom: 1px solid #bbb; padding: .3em .8em .3em 0; }
+            th, td { text-align: left; vertical-align: top; }
             td:first-child, dd { overflow-wrap: anywhere; }
             dt { font-weight: bold; }
             dd { margin: 0 0 .5em; }
@@ -34,11 +36,13 @@ final class CertificatePage {
                     DatasetEvidence.Kind.SEARCHED,
                             "Runink has searched all rows, and none is erasable.",
                     DatasetEvidence.Kind.REBUILT,
-                            "All rows were written after the erasure, from inputs without the person.",
+                            "All rows were written after the erasure,"
+                                    + " from inputs without the person.",
                     DatasetEvidence.Kind.IMPERSONAL,
                             "No column derives from personal data or from a key of a person.",
                     DatasetEvidence.Kind.ATTESTED,
-                            "A second user has confirmed the given reason. Runink has not checked it.",
+                            "A second user has confirmed the given reason."
+                                    + " Runink has not checked it.",
                     DatasetEvidence.Kind.NONE, "It may still have data of the person.");
 
     private final StringBuilder html = new StringBuilder(HEAD);
@@ -54,7 +58,7 @@ final class CertificatePage {
                 "p",
                 plan.erased()
                         ? "No erasable data of this person remains, if the assumptions below hold."
-                        : "The places with the evidence 'none' may still have data of this person.");
+                        : "The places without evidence may still have data of this person.");
         page.facts(plan);
         page.table(
                 "Evidence",
@@ -89,8 +93,7 @@ final class CertificatePage {
                 List.of("Place", "Assumed to have no data of the person, although"),
                 plan.assumed().entrySet().stream().map(it -> List.of(it.getKey(), it.getValue())));
         page.element(
-                "p",
-                "This page is not signed. Check the JSON certificate with 'runi compliance verify'.");
+                "p", "This page is not signed. Check the JSON file with 'runi compliance verify'.");
         return page.html.toString();
     }
 

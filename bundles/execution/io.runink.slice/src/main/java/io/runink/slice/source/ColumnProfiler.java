@@ -124,7 +124,7 @@ final class ColumnProfiler {
         }
     }
 
-    /** Profiles the contents of a text that may be JSON, in which personal data is sought. */
+    /** Profiles the contents of a string that may be JSON, in which personal data is sought. */
     private void addEmbedded(String value, Form form) {
         ProfileBudget own = budget.embedded;
         boolean string = value.startsWith("\"") && value.endsWith("\"");

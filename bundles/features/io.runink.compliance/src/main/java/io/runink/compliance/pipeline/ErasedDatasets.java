@@ -40,7 +40,7 @@ public final class ErasedDatasets {
 
     private final ServiceContext context;
     private final DatasetChangeLog log;
-    private final VisiblePipelines all;
+
     private final String erasure;
     private final List<End> ends = new ArrayList<>();
     private final Set<DatasetName> seen = new HashSet<>();
@@ -49,7 +49,7 @@ public final class ErasedDatasets {
     public ErasedDatasets(ServiceContext context, VisiblePipelines all, String erasure) {
         this.context = context;
         this.log = new DatasetChangeLog(context);
-        this.all = all;
+
         this.erasure = erasure;
         all.readers().forEach(by -> log.pipeline(by.run()).ifPresent(it -> addEnds(by, it)));
         // An earlier attempt may have deleted rows that this one no longer finds.

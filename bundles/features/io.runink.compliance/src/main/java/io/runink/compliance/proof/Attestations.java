@@ -52,7 +52,7 @@ public record Attestations(ServiceContext context, VisiblePipelines pipelines, E
         if (reason.isEmpty() || reason.equals("TEXT") || reason.length() > REASON_MAX) {
             throw ComplianceError.BAD_ATTESTATION.exception(
                     "an attestation requires a reason of at most " + REASON_MAX + " characters",
-                    "say how you know that the person's data is gone, as in --reason 'table dropped'");
+                    "say how you know that the data is gone, as in --reason 'table dropped'");
         }
         // A short key would also match counts and dates.
         boolean names =

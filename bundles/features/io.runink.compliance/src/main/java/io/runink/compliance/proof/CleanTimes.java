@@ -18,21 +18,21 @@ import java.util.stream.Stream;
 final class CleanTimes {
 
     private final Erasure erasure;
-    private final Moment finished;
+    private final CleanSince finished;
     private final Findings findings;
     private final PersonalDatasets scope;
     private final SearchExtent searches;
     private final Predicate<Item> notPersonal;
     private final Suppressing suppressing;
     private final RecentWrites writes;
-    private final Map<DatasetId, Optional<List<Moment>>> known = new HashMap<>();
+    private final Map<DatasetId, Optional<List<CleanSince>>> known = new HashMap<>();
 
     /**
      * @param erasure one that has finished, and whose suppression is active
      */
     CleanTimes(Erasure erasure, SearchExtent searches, Predicate<Item> notPersonal) {
         this.erasure = erasure;
-        this.finished = Moment.at(Objects.requireNonNull(erasure.finished()));
+        this.finished = CleanSince.at(Objects.requireNonNull(erasure.finished()));
         this.findings = searches.findings();
         this.scope = findings.scope();
         this.searches = searches;
@@ -49,10 +49,10 @@ final class CleanTimes {
         return findings;
     }
 
-    /** Returns the moments after which a dataset was clean; empty if it may not be clean now. */
-    private Optional<List<Moment>> clean(DatasetRecord record) {
+    /** Returns the times after which a dataset was clean; empty if it may not be clean now. */
+    private Optional<List<CleanSince>> clean(DatasetRecord record) {
         // A dataset counts as unproven while it is examined, which ends cycles.
-        Optional<List<Moment>> result = known.putIfAbsent(record.id(), Optional.empty());
+        Optional<List<CleanSince>> result = known.putIfAbsent(record.id(), Optional.empty());
         if (result == null) {
             result = all(Item.of(record).stream().map(it -> clean(record, it)));
             known.put(record.id(), result);
@@ -60,19 +60,19 @@ final class CleanTimes {
         return result;
     }
 
-    private Optional<List<Moment>> clean(DatasetRecord record, Item item) {
+    private Optional<List<CleanSince>> clean(DatasetRecord record, Item item) {
         if (notPersonal.test(item)) {
             return Optional.of(List.of());
         }
         return erased(record, item)
-                .or(() -> Rebuilt.of(item, this).map(Rebuilt::moment))
-                .or(() -> Attested.of(item, this).map(it -> Moment.at(it.attestation().at())))
+                .or(() -> Rebuilt.of(item, this).map(Rebuilt::since))
+                .or(() -> Attested.of(item, this).map(it -> CleanSince.at(it.attestation().at())))
                 .filter(_ -> findings.rows(record).isEmpty())
                 .map(List::of);
     }
 
     /** The erasure has left no row, none is there now, and no run can have added one between. */
-    private Optional<Moment> erased(DatasetRecord record, Item item) {
+    private Optional<CleanSince> erased(DatasetRecord record, Item item) {
         Layer layer = item.layer();
         return Optional.of(finished)
                 .filter(_ ->
@@ -100,16 +100,16 @@ final class CleanTimes {
                                 read(layer, it)
                                         .filter(all ->
                                                 all.stream()
-                                                        .noneMatch(moment ->
-                                                                moment.until().isAfter(time)))
+                                                        .noneMatch(since ->
+                                                                since.until().isAfter(time)))
                                         .isPresent());
     }
 
     /**
-     * Returns the moments after which a run reads no data of the person from the other inputs of a
+     * Returns the times after which a run reads no data of the person from the other inputs of a
      * layer; empty if it still may, or if its personal data has no known origin.
      */
-    Optional<List<Moment>> inputs(DatasetRecord record, Layer layer) {
+    Optional<List<CleanSince>> inputs(DatasetRecord record, Layer layer) {
         List<DatasetRecord> inputs =
                 scope.inputs(record, layer).stream()
                         .filter(it -> !it.id().equals(record.id()))
@@ -122,7 +122,7 @@ final class CleanTimes {
                                 inputs.stream().map(it -> read(layer, it))));
     }
 
-    private Optional<List<Moment>> read(Layer layer, DatasetRecord input) {
+    private Optional<List<CleanSince>> read(Layer layer, DatasetRecord input) {
         if (suppressing.onlyNamesOutputs(input)) {
             return Optional.of(List.of());
         }
@@ -142,8 +142,8 @@ final class CleanTimes {
                 && suppressing.test(layer, input);
     }
 
-    private static Optional<List<Moment>> all(Stream<Optional<List<Moment>>> parts) {
-        List<Optional<List<Moment>>> all = parts.toList();
+    private static Optional<List<CleanSince>> all(Stream<Optional<List<CleanSince>>> parts) {
+        List<Optional<List<CleanSince>>> all = parts.toList();
         return all.stream().allMatch(Optional::isPresent)
                 ? Optional.of(
                         all.stream().flatMap(it -> it.orElseThrow().stream()).distinct().toList())

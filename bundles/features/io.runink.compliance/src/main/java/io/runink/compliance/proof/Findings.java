@@ -169,9 +169,10 @@ final class Findings {
     }
 
     private boolean concerns(DatasetRecord record, @Nullable DatasetId dataset, String place) {
-        return dataset != null && records.find(dataset).isPresent()
-                ? dataset.equals(record.id())
-                : includes(record, place);
+        if (dataset != null && records.find(dataset).isPresent()) {
+            return dataset.equals(record.id());
+        }
+        return includes(record, place);
     }
 
     /** Returns whether a URI from lineage names a dataset or one of its files. */

@@ -6,6 +6,7 @@ import io.runink.api.flow.ColumnLabels;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.flow.DatasetLabel;
 import io.runink.api.flow.SubjectScope;
+import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunLabels;
@@ -59,31 +60,19 @@ final class NotPersonal implements Evidence {
             proven = inputs.isEmpty() && findings.failures(record).isEmpty();
         } else {
             var sinks = findings.uses(record.id(), layer.pipeline(), Node.Sink.class);
+            // Another writer may know that a column of this dataset is personal.
             proven =
                     !sinks.isEmpty()
-                            // Another writer may know that a column of this dataset is personal.
                             && record.layers().stream().noneMatch(scope::mayBePersonal)
-                            && inputs.stream().allMatch(it -> analyzed(it, scope))
-                            && sinks.stream()
-                                    .allMatch(it ->
-                                            sourcesAreDescribed(
-                                                            it.getKey(),
-                                                            it.getValue(),
-                                                            !inputs.isEmpty(),
-                                                            exempted)
-                                                    && anonymous(
-                                                            labels.of(it.getKey()),
-                                                            it.getValue(),
-                                                            exempted)
-                                                    && passed.undeclared(
-                                                                    it.getKey(),
-                                                                    it.getKey()
-                                                                            .dataset(
-                                                                                    findings
-                                                                                            .context(),
-                                                                                    it.getValue()))
-                                                            .findAny()
-                                                            .isEmpty());
+                            && inputs.stream().allMatch(it -> analyzed(it, scope));
+            for (Map.Entry<PipelineRun, Node.Sink> it : sinks) {
+                PipelineRun by = it.getKey();
+                DatasetName output = by.dataset(findings.context(), it.getValue());
+                proven &=
+                        sourcesAreDescribed(by, it.getValue(), !inputs.isEmpty(), exempted)
+                                && anonymous(labels.of(by), it.getValue(), exempted)
+                                && passed.undeclared(by, output).findAny().isEmpty();
+            }
         }
         return proven ? Optional.of(new NotPersonal(item, exempted)) : Optional.empty();
     }

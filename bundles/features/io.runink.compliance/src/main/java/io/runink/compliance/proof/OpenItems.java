@@ -14,6 +14,7 @@ import io.runink.dataset.WriteEffect;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.provenance.Erasure;
 import io.runink.servicekit.context.ServiceContext;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class OpenItems {
         this.items = items;
     }
 
-    /** Returns the pipelines whose outputs are unknown, and that nobody has attested. */
+    /** Returns the pipelines whose outputs are unknown, and that no user has attested. */
     public List<String> missing() {
         return findings.pipelines().missing().stream()
                 .filter(it -> items.contains(Item.of(it)))
@@ -46,8 +47,8 @@ public final class OpenItems {
     }
 
     /** Returns the reasons by place, except for missing pipelines and for rows that were found. */
-    public SortedMap<String, String> unsearched() {
-        SortedMap<String, String> all = new TreeMap<>();
+    public Map<String, String> unsearched() {
+        Map<String, String> all = new TreeMap<>();
         items.forEach(it -> reasons(it).forEach(all::putIfAbsent));
         return all;
     }
@@ -69,7 +70,7 @@ public final class OpenItems {
                         : findings.failures(record).stream())
                 .forEach(it -> all.putIfAbsent(it.place(), it.why()));
         if (!all.isEmpty()) {
-            return all;
+            return Collections.unmodifiableMap(all);
         }
         if (record == null) {
             return Searches.HOME.contains(item.place())
@@ -91,7 +92,8 @@ public final class OpenItems {
             return "it has personal data, and no known pipeline reads it with a subject key";
         }
         if (record.dataset().undeclared()) {
-            return "the task can reach personal data, and does not declare its outputs; add 'writes' to it, and run it again";
+            return "the task can reach personal data, and does not declare its outputs;"
+                    + " add 'writes' to it, and run it again";
         }
         if (item.archived()) {
             return "its earlier versions may have rows of the person";

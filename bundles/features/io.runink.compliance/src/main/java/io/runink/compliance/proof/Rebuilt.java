@@ -18,12 +18,12 @@ final class Rebuilt implements Evidence {
 
     private final Item item;
     private final String erasure;
-    private final Moment moment;
+    private final CleanSince since;
 
-    private Rebuilt(Item item, String erasure, Moment moment) {
+    private Rebuilt(Item item, String erasure, CleanSince since) {
         this.item = item;
         this.erasure = erasure;
-        this.moment = moment;
+        this.since = since;
     }
 
     static Optional<Rebuilt> of(Item item, CleanTimes times) {
@@ -38,7 +38,7 @@ final class Rebuilt implements Evidence {
                 || !times.findings().rows(record).isEmpty()) {
             return Optional.empty();
         }
-        List<Moment> ready = times.inputs(record, layer).orElse(null);
+        List<CleanSince> ready = times.inputs(record, layer).orElse(null);
         if (ready == null) {
             return Optional.empty();
         }
@@ -49,7 +49,7 @@ final class Rebuilt implements Evidence {
                         && ready.stream().allMatch(it -> it.precedes(layer, layer.from()));
         return rewritten(record, layer, ready, times)
                 .or(() ->
-                        Optional.of(Moment.of(layer, layer.from(), layer.until()))
+                        Optional.of(CleanSince.of(layer, layer.from(), layer.until()))
                                 .filter(_ -> recent))
                 .map(it -> new Rebuilt(item, times.erasure().id(), it));
     }
@@ -68,11 +68,11 @@ final class Rebuilt implements Evidence {
     }
 
     /** Returns when runs with clean inputs had replaced all partitions of a layer. */
-    private static Optional<Moment> rewritten(
-            DatasetRecord record, Layer layer, List<Moment> ready, CleanTimes times) {
+    private static Optional<CleanSince> rewritten(
+            DatasetRecord record, Layer layer, List<CleanSince> ready, CleanTimes times) {
         PersonalDatasets scope = times.findings().scope();
         Periods open = layer.periods();
-        Moment done = null;
+        CleanSince done = null;
         for (RecentWrites.Write write : times.writes(record)) {
             DatasetWrite rows = write.rows();
             if (!rows.inputs().stream()
@@ -91,14 +91,14 @@ final class Rebuilt implements Evidence {
                     && !rows.inputs().contains(record.id())
                     && ready.stream().allMatch(it -> it.precedes(layer, write.from()))) {
                 open = open.minus(rows.periods());
-                done = open.none() ? Moment.of(layer, write.from(), write.until()) : null;
+                done = open.none() ? CleanSince.of(layer, write.from(), write.until()) : null;
             }
         }
         return Optional.ofNullable(done);
     }
 
-    Moment moment() {
-        return moment;
+    CleanSince since() {
+        return since;
     }
 
     @Override

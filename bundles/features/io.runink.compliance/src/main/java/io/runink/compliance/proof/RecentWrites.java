@@ -102,7 +102,7 @@ final class RecentWrites {
                         all.addAll(
                                 new TaskUse(use, it, parts(run))
                                         .writes(part -> part.run().equals(run.run()), true)));
-        return all;
+        return List.copyOf(all);
     }
 
     private static List<DatasetWrite> ofSinks(RunUse use) {
@@ -117,7 +117,7 @@ final class RecentWrites {
         try {
             return ReportedParts.of(findings.context().kernel(), run.run());
         } catch (RuninkException _) {
-            // Damaged parts are an item of their own.
+            // Damaged parts are a separate item.
             return List.of();
         }
     }

@@ -85,7 +85,7 @@ final class SearchExtent {
                 .or(() -> Optional.of(ABSENT).filter(_ -> scope.absent(record)));
     }
 
-    /** Each of the runs whose rows may remain needs a result of its own. */
+    /** Each of the runs whose rows may remain needs a separate result. */
     private Optional<String> byRun(DatasetRecord record, Layer layer, List<Searches.Result> all) {
         Set<String> open = new HashSet<>();
         Set<String> covered = new HashSet<>();

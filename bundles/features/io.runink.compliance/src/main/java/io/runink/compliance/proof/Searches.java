@@ -65,7 +65,7 @@ public final class Searches {
     /** A search that has reached its end. */
     record Result(String pipeline, String run, Method method, List<Field> columns) {}
 
-    /** What a {@link Failure} concerns. */
+    /** The subject of a {@link Failure}. */
     enum Subject {
 
         /** The search cannot identify the person's rows there. Other evidence can replace it. */
@@ -77,7 +77,7 @@ public final class Searches {
         CONTENT,
         PLACE,
 
-        /** It ends by itself, or when a node is started, so nobody may attest it. */
+        /** It ends with a run, or when a node is started, so it cannot be attested. */
         TEMPORARY
     }
 

@@ -10,18 +10,18 @@ import java.time.Instant;
  * @param task the scenario whose part has rebuilt it; otherwise empty
  * @param from when that run began. A task builds its parts in the order of their inputs
  */
-record Moment(Instant until, String task, Instant from) {
+record CleanSince(Instant until, String task, Instant from) {
 
-    static Moment at(Instant time) {
-        return new Moment(time, "", time);
+    static CleanSince at(Instant time) {
+        return new CleanSince(time, "", time);
     }
 
     /** Returns the end of a write to a layer. */
-    static Moment of(Layer layer, Instant from, Instant until) {
-        return new Moment(until, TaskUse.isPart(layer) ? layer.pipeline() : "", from);
+    static CleanSince of(Layer layer, Instant from, Instant until) {
+        return new CleanSince(until, TaskUse.isPart(layer) ? layer.pipeline() : "", from);
     }
 
-    /** Returns whether a run that began at a time has read its inputs only after this moment. */
+    /** Returns whether a run that began at a time has read its inputs only after this time. */
     boolean precedes(Layer layer, Instant began) {
         return !began.isBefore(until)
                 || (TaskUse.isPart(layer)
