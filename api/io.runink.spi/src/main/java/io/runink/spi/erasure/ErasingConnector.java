@@ -16,4 +16,16 @@ public interface ErasingConnector extends Connector {
      * @param anyOf not empty. A column may occur several times
      */
     MatchingRows matching(SinkContext context, List<KeyValue> anyOf) throws IOException;
+
+    /**
+     * Like {@link #matching}, but opens the rows that have all values of at least one list.
+     *
+     * @param anyOf not empty, and no list in it is empty
+     * @throws UnsupportedOperationException by default. A table is then reported as not completely
+     *     searched if it may have versions of a row, or values that logs may quote
+     */
+    default ReadableRows selecting(SinkContext context, List<List<KeyValue>> anyOf)
+            throws IOException {
+        throw new UnsupportedOperationException("the connector cannot read matching rows");
+    }
 }

@@ -1,6 +1,7 @@
 package io.runink.spi.erasure;
 
 import io.runink.api.contract.Field;
+import java.util.List;
 
 /**
  * A value that identifies a person in a column. It must not appear in messages or logs.
@@ -14,6 +15,13 @@ import io.runink.api.contract.Field;
  * @param ignoreCase whether strings that differ only in case also match
  */
 public record KeyValue(Field column, String text, boolean ignoreCase) {
+
+    /**
+     * Returns the argument of {@link ErasingConnector#selecting} that matches any of the values.
+     */
+    public static List<List<KeyValue>> anyOf(List<KeyValue> values) {
+        return values.stream().map(List::of).toList();
+    }
 
     /** Omits the value. */
     @Override

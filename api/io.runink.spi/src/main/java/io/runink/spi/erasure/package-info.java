@@ -1,6 +1,6 @@
 /** Interfaces for connectors that can find and delete the rows of a person in a table. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.runink.spi.erasure;
 

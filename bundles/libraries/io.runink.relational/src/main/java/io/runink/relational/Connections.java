@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs small statements and closes connections. */
 public final class Connections {
@@ -89,6 +90,28 @@ public final class Connections {
         }
         try (PreparedStatement statement = prepare(connection, select, List.of(parameters))) {
             return list(statement.executeQuery(), mapper);
+        }
+    }
+
+    /**
+     * Visits the rows of a result of any size. NULL is passed as an empty string.
+     *
+     * @param fetchSize the value that makes the driver stream rows
+     */
+    public static void forEach(
+            Connection connection,
+            String select,
+            List<?> parameters,
+            int fetchSize,
+            Consumer<List<String>> visitor)
+            throws SQLException {
+        try (PreparedStatement statement = prepare(connection, select, parameters)) {
+            statement.setFetchSize(fetchSize);
+            try (ResultSet result = statement.executeQuery()) {
+                while (result.next()) {
+                    visitor.accept(strings(result));
+                }
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.erasure.ErasingConnector;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import io.runink.spi.storage.StorageOptions;
 import java.io.IOException;
 import java.util.List;
@@ -137,6 +138,11 @@ public final class IcebergConnector implements Connector, ErasingConnector {
 
     @Override
     public MatchingRows matching(SinkContext context, List<KeyValue> anyOf) {
+        return selecting(context, KeyValue.anyOf(anyOf));
+    }
+
+    @Override
+    public ReadableRows selecting(SinkContext context, List<List<KeyValue>> anyOf) {
         return new TableErasure(context, anyOf);
     }
 }

@@ -19,13 +19,16 @@ import io.runink.spi.connector.TwoPhaseWriter.Coverage;
 import io.runink.spi.connector.TwoPhaseWriter.Review;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.iceberg.ManifestFile;
@@ -347,6 +350,33 @@ final class IcebergTablesIT {
         assertThat(select("name")).containsExactlyInAnyOrder("Ben", "Benno", "Cleo");
         assertThat(stored(directory)).contains("Ben").doesNotContain("Anna", " ANNA");
         assertThat(commit(last)).isEqualTo(changes);
+    }
+
+    @Test
+    void erasureSelectsAVersionAgainByItsText(@TempDir Path directory) throws IOException {
+        options.addAll(HISTORY);
+        load("1|Ann", "2|Ben");
+        load("1|Anna", "2|Ben");
+        var columns =
+                contract("id string", "valid_from string", "valid_to string", "name string")
+                        .fields();
+        KeyValue one = new KeyValue(columns.getFirst(), "1", false);
+        Map<String, List<String>> read = new HashMap<>();
+        try (ReadableRows rows = connector.selecting(context(), List.of(List.of(one)))) {
+            rows.read(columns, it -> read.put(it.getLast(), it));
+            assertThat(read).containsOnlyKeys("Ann", "Anna");
+            rows.readOthers(columns, it -> read.put(it.getLast(), it));
+        }
+        assertThat(read).containsOnlyKeys("Ann", "Anna", "Ben");
+        List<String> former = Objects.requireNonNull(read.get("Ann"));
+        assertThat(read.get("Anna")).containsExactly("1", former.get(2), "", "Anna");
+
+        KeyValue from = new KeyValue(columns.get(1), former.get(1), false);
+        try (ReadableRows rows = connector.selecting(context(), List.of(List.of(one, from)))) {
+            assertThat(rows.delete().rows()).isOne();
+            assertThat(rows.count()).isEqualTo(new MatchingRows.Count(0, ""));
+        }
+        assertThat(stored(directory)).contains("Anna", "Ben").doesNotContain("Ann");
     }
 
     @Test

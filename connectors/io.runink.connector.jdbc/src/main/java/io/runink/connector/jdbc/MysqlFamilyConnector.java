@@ -12,6 +12,7 @@ import io.runink.spi.connector.SourceContext;
 import io.runink.spi.erasure.ErasingConnector;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import io.runink.spi.group.GroupConnector;
 import io.runink.spi.group.SinkGroup;
 import io.runink.spi.group.SourceGroup;
@@ -38,6 +39,11 @@ abstract class MysqlFamilyConnector extends JdbcConnector
 
     @Override
     public final MatchingRows matching(SinkContext context, List<KeyValue> anyOf) {
+        return selecting(context, KeyValue.anyOf(anyOf));
+    }
+
+    @Override
+    public final ReadableRows selecting(SinkContext context, List<List<KeyValue>> anyOf) {
         return new PersonRows(context, dialect, anyOf);
     }
 

@@ -19,6 +19,7 @@ import io.runink.spi.connector.TwoPhaseWriter.OtherSink;
 import io.runink.spi.erasure.ErasingConnector;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import io.runink.spi.group.GroupConnector;
 import io.runink.spi.group.SinkGroup;
 import io.runink.spi.group.SinkGroup.Member;
@@ -600,6 +601,33 @@ final class JdbcTablesIT {
         assertThat(anna.delete()).isEqualTo(new MatchingRows.Deletion(2, ""));
 
         assertThat(SERVER.query("SELECT id FROM person")).containsExactly("3", "4", "5");
+    }
+
+    @Test
+    void erasureSelectsARowAgainByItsText() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE reread (id int, at datetime(6), name text)",
+                "INSERT INTO reread VALUES (1, '2026-01-01 01:02:03.5', NULL), (1, '2020-01-01', 'b'), (2, '2026-01-01 01:02:03.5', 'c')");
+        var columns = Datasets.contract("id int32", "at string", "name string").fields();
+        KeyValue one = new KeyValue(columns.getFirst(), "1", false);
+        for (Datasets it : Datasets.BOTH) {
+            ErasingConnector connector = (ErasingConnector) it.connector();
+            List<List<String>> read = new ArrayList<>();
+            ReadableRows rows =
+                    connector.selecting(it.sink("reread", "erase"), List.of(List.of(one)));
+            rows.read(columns, read::add);
+            rows.readOthers(columns, read::add);
+            assertThat(read).extracting(List::getLast).containsExactly("", "b", "c");
+
+            KeyValue at = new KeyValue(columns.get(1), read.getFirst().get(1), false);
+            assertThat(
+                            connector
+                                    .selecting(
+                                            it.sink("reread", "erase"), List.of(List.of(one, at)))
+                                    .count()
+                                    .rows())
+                    .isOne();
+        }
     }
 
     @Test

@@ -37,6 +37,7 @@ import io.runink.spi.connector.TwoPhaseWriter;
 import io.runink.spi.erasure.ErasingConnector;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import io.runink.spi.group.GroupConnector;
 import io.runink.spi.group.SinkGroup;
 import io.runink.spi.group.SourceGroup;
@@ -177,6 +178,11 @@ public final class PostgresConnector
 
     @Override
     public MatchingRows matching(SinkContext context, List<KeyValue> anyOf) {
+        return selecting(context, KeyValue.anyOf(anyOf));
+    }
+
+    @Override
+    public ReadableRows selecting(SinkContext context, List<List<KeyValue>> anyOf) {
         return new PersonRows(context, anyOf);
     }
 

@@ -7,10 +7,13 @@ import static io.runink.connector.postgres.Datasets.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.runink.api.contract.Field;
 import io.runink.spi.erasure.KeyValue;
 import io.runink.spi.erasure.MatchingRows;
 import io.runink.spi.erasure.MatchingRows.Deletion;
+import io.runink.spi.erasure.ReadableRows;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +84,30 @@ final class PostgresErasureIT {
         assertThat(SERVER.query("SELECT id FROM erase_parent ORDER BY 1"))
                 .containsExactly("3", "4");
         assertThat(SERVER.query("SELECT * FROM erase_child")).containsExactly("4");
+    }
+
+    @Test
+    void theTextOfARowSelectsItAgainAndAllValuesOfAListMustMatch() throws Exception {
+        SERVER.execute(
+                "CREATE TABLE erase_read (id int, at timestamptz, name text)",
+                "INSERT INTO erase_read VALUES (1, now(), NULL), (1, '2020-01-01', 'b'), (2, now(), 'c')");
+        List<Field> columns = contract("id int32", "at string", "name string").fields();
+        KeyValue one = new KeyValue(columns.getFirst(), "1", false);
+        List<List<String>> read = new ArrayList<>();
+        try (ReadableRows rows =
+                CONNECTOR.selecting(sink("erase_read", "erase"), List.of(List.of(one)))) {
+            rows.read(columns, read::add);
+            rows.readOthers(columns, read::add);
+        }
+        assertThat(read).extracting(List::getLast).containsExactly("", "b", "c");
+
+        KeyValue at = new KeyValue(columns.get(1), read.getFirst().get(1), false);
+        try (ReadableRows rows =
+                CONNECTOR.selecting(sink("erase_read", "erase"), List.of(List.of(one, at)))) {
+            assertThat(rows.delete().rows()).isOne();
+        }
+        assertThat(SERVER.query("SELECT name FROM erase_read ORDER BY 1"))
+                .containsExactly("b", "c");
     }
 
     @Test

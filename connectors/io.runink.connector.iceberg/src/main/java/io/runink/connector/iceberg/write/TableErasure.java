@@ -2,6 +2,7 @@ package io.runink.connector.iceberg.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.runink.api.contract.Field;
 import io.runink.connector.iceberg.compare.RemovedRows;
 import io.runink.connector.iceberg.read.TableRows;
 import io.runink.connector.iceberg.read.TableRows.Part;
@@ -12,18 +13,22 @@ import io.runink.connector.iceberg.table.Workers;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.erasure.KeyValue;
-import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.OverwriteFiles;
@@ -37,10 +42,10 @@ import org.jspecify.annotations.Nullable;
  * Erases a person from a table. A delete file would only hide the rows, so the data files that
  * contain them are rewritten, and the snapshots that refer to those files are expired.
  */
-public final class TableErasure implements MatchingRows {
+public final class TableErasure implements ReadableRows {
 
     private final TableSink sink;
-    private final List<KeyValue> anyOf;
+    private final List<List<KeyValue>> anyOf;
     private final RestCatalogClient catalogue;
 
     /** The files that are known not to contain the person. Files are immutable. */
@@ -49,10 +54,10 @@ public final class TableErasure implements MatchingRows {
     /** The failure that followed a committed deletion, which {@link #count} reports. */
     private @Nullable RuntimeException failure;
 
-    /** A value and a column to search for it. */
-    private record Key(KeyValue value, NestedField column) {}
+    /** Values of which a row must have all, and a column to search for each. */
+    private record Key(List<KeyValue> values, List<NestedField> columns) {}
 
-    public TableErasure(SinkContext context, List<KeyValue> anyOf) {
+    public TableErasure(SinkContext context, List<List<KeyValue>> anyOf) {
         this.sink = new TableSink(context);
         this.anyOf = List.copyOf(anyOf);
         this.catalogue = RestCatalogClient.open(sink.access());
@@ -109,6 +114,54 @@ public final class TableErasure implements MatchingRows {
             return new Count(rows, "files of expired snapshots remain; request the erasure again");
         }
         return new Count(rows, "");
+    }
+
+    @Override
+    public void read(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, true, visitor);
+    }
+
+    @Override
+    public void readOthers(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, false, visitor);
+    }
+
+    private void read(List<Field> fields, boolean matching, Consumer<List<String>> visitor) {
+        sink.explained(catalogue::find)
+                .ifPresent(table -> {
+                    int _ = sink.explained(() -> read(table, fields, matching, visitor));
+                });
+    }
+
+    /** Returns the number of files that were read. */
+    private int read(
+            BaseTable table, List<Field> fields, boolean matching, Consumer<List<String>> visitor) {
+        List<Key> keys = keys(table.schema());
+        List<NestedField> wanted = fields.stream().map(it -> required(table.schema(), it)).toList();
+        List<NestedField> columns =
+                Stream.concat(wanted.stream(), keys.stream().flatMap(it -> it.columns().stream()))
+                        .distinct()
+                        .toList();
+        int[] indexes = wanted.stream().mapToInt(columns::indexOf).toArray();
+        Predicate<byte[] @Nullable []> person = person(keys, columns);
+        TableRows reader = new TableRows(table, sink.parquet(), columns);
+        List<Part> parts = TableRows.plan(table, Expressions.alwaysTrue());
+        for (Part part : parts) {
+            reader.read(
+                    part,
+                    (_, row) -> {
+                        if (person.test(row) == matching) {
+                            visitor.accept(
+                                    Arrays.stream(indexes).mapToObj(it -> text(row, it)).toList());
+                        }
+                    });
+        }
+        return parts.size();
+    }
+
+    private static String text(byte[] @Nullable [] row, int index) {
+        byte[] value = row[index];
+        return value == null ? "" : new String(value, UTF_8);
     }
 
     @Override
@@ -225,7 +278,8 @@ public final class TableErasure implements MatchingRows {
     }
 
     private int matches(BaseTable table, Part part, List<Key> keys) {
-        List<NestedField> columns = keys.stream().map(Key::column).distinct().toList();
+        List<NestedField> columns =
+                keys.stream().flatMap(it -> it.columns().stream()).distinct().toList();
         List<NestedField> known = new ArrayList<>(table.schema().columns());
         columns.stream().filter(it -> !known.contains(it)).forEach(known::add);
         RemovedRows rows = new RemovedRows(part);
@@ -237,17 +291,22 @@ public final class TableErasure implements MatchingRows {
 
     /** Returns the table's column for each value. */
     private List<Key> keys(Schema schema) {
-        List<Key> keys = new ArrayList<>();
-        for (KeyValue value : anyOf) {
-            NestedField column = column(schema, value);
-            if (column == null) {
-                throw IcebergError.COLUMNS.exception(
-                        sink.place() + " has no column '" + value.column().name() + "'",
-                        "restore the column's name, or erase the rows with another engine");
-            }
-            keys.add(new Key(value, column));
+        return anyOf.stream()
+                .map(all ->
+                        new Key(
+                                all,
+                                all.stream().map(it -> required(schema, it.column())).toList()))
+                .toList();
+    }
+
+    private NestedField required(Schema schema, Field field) {
+        NestedField column = column(schema, field);
+        if (column == null) {
+            throw IcebergError.COLUMNS.exception(
+                    sink.place() + " has no column '" + field.name() + "'",
+                    "restore the column's name, or erase the rows with another engine");
         }
-        return keys;
+        return column;
     }
 
     /** Returns every column that has or had the name of a key. Files identify columns by ID. */
@@ -261,26 +320,26 @@ public final class TableErasure implements MatchingRows {
             }
         }
         table.schema().columns().forEach(it -> latest.put(it.fieldId(), it));
-        List<Key> keys = new ArrayList<>();
-        for (KeyValue value : anyOf) {
-            Set<Integer> ids = new HashSet<>();
+        Set<Key> keys = new LinkedHashSet<>();
+        for (List<KeyValue> all : anyOf) {
             for (Schema schema : table.schemas().values()) {
-                NestedField column = column(schema, value);
-                if (column != null) {
-                    ids.add(column.fieldId());
+                List<NestedField> columns =
+                        all.stream()
+                                .flatMap(it -> Stream.ofNullable(column(schema, it.column())))
+                                .map(it -> latest.getOrDefault(it.fieldId(), it))
+                                .toList();
+                if (columns.size() == all.size()) {
+                    keys.add(new Key(all, columns));
                 }
             }
-            latest.values().stream()
-                    .filter(it -> ids.contains(it.fieldId()))
-                    .forEach(it -> keys.add(new Key(value, it)));
         }
-        return keys;
+        return List.copyOf(keys);
     }
 
-    private static @Nullable NestedField column(Schema schema, KeyValue value) {
+    private static @Nullable NestedField column(Schema schema, Field field) {
         List<String> names = schema.columns().stream().map(NestedField::name).toList();
-        int[] matched = new ColumnNames(List.of(value.column())).match(names).columns();
-        int index = names.indexOf(value.column().name());
+        int[] matched = new ColumnNames(List.of(field)).match(names).columns();
+        int index = names.indexOf(field.name());
         for (int i = 0; index < 0 && i < matched.length; i++) {
             index = matched[i] == 0 ? i : index;
         }
@@ -288,17 +347,29 @@ public final class TableErasure implements MatchingRows {
     }
 
     private static Predicate<byte[] @Nullable []> person(List<Key> keys, List<NestedField> read) {
-        int[] indexes = keys.stream().map(Key::column).mapToInt(read::indexOf).toArray();
+        List<int[]> indexes =
+                keys.stream()
+                        .map(it -> it.columns().stream().mapToInt(read::indexOf).toArray())
+                        .toList();
         return row -> {
-            for (int i = 0; i < indexes.length; i++) {
-                byte[] value = row[indexes[i]];
-                Key key = keys.get(i);
-                if (value != null && same(key.value(), key.column(), new String(value, UTF_8))) {
+            for (int i = 0; i < keys.size(); i++) {
+                if (has(row, keys.get(i), indexes.get(i))) {
                     return true;
                 }
             }
             return false;
         };
+    }
+
+    private static boolean has(byte[] @Nullable [] row, Key key, int[] indexes) {
+        for (int i = 0; i < indexes.length; i++) {
+            byte[] value = row[indexes[i]];
+            if (value == null
+                    || !same(key.values().get(i), key.columns().get(i), new String(value, UTF_8))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean same(KeyValue wanted, NestedField column, String stored) {

@@ -13,7 +13,7 @@ import io.runink.relational.ValueKind;
 import io.runink.spi.connector.ColumnNames;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.erasure.KeyValue;
-import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,12 +21,12 @@ import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The rows of a MySQL or MariaDB table that contain one of a person's values. */
-public final class PersonRows implements MatchingRows {
+public final class PersonRows implements ReadableRows {
 
     private static final String VERSIONED =
             "SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE()"
@@ -34,52 +34,63 @@ public final class PersonRows implements MatchingRows {
 
     private final DatasetUri address;
     private final ConnectionFactory login;
-    private final List<KeyValue> anyOf;
+    private final List<List<KeyValue>> anyOf;
 
-    public PersonRows(SinkContext context, Dialect dialect, List<KeyValue> anyOf) {
+    public PersonRows(SinkContext context, Dialect dialect, List<List<KeyValue>> anyOf) {
         this.address = DatasetUri.parse(context.uri(), dialect);
         address.requireTable();
         this.login = new ConnectionFactory(address, context.options(), context.secrets());
         this.anyOf = anyOf;
     }
 
-    /** The values, with the table's column for each. */
-    private record Filter(Dialect dialect, List<KeyValue> values, List<Column> columns) {
+    /** A value, with the table's column for it. */
+    private record Comparison(KeyValue value, Column column) {
+
+        /** A collation would ignore accents, and comparing with a number would convert a string. */
+        String sql(Dialect dialect, String alias) {
+            if (numeric()) {
+                return alias + "." + dialect.name(column.name()) + " = ?";
+            }
+            String exact =
+                    value.ignoreCase()
+                            ? "CAST(LOWER(TRIM(%s)) AS BINARY)"
+                            : "CAST(TRIM(%s) AS BINARY)";
+            return exact.formatted(text(dialect, column, alias))
+                    + " = "
+                    + exact.formatted("CONVERT(? USING utf8mb4)");
+        }
+
+        private boolean numeric() {
+            return value.column().type().kind().numeric()
+                    && (column.form() == ValueKind.WHOLE || column.form() == ValueKind.DECIMAL);
+        }
+
+        Object argument() {
+            return numeric() ? new BigDecimal(value.text()) : value.text();
+        }
+    }
+
+    /** Selects the rows that satisfy all comparisons of an alternative. */
+    private record Filter(Dialect dialect, List<List<Comparison>> alternatives) {
 
         String sql(String alias) {
-            return IntStream.range(0, values.size())
-                    .mapToObj(it -> condition(alias, it))
+            return alternatives.stream()
+                    .map(all ->
+                            all.stream()
+                                    .map(it -> it.sql(dialect, alias))
+                                    .collect(Collectors.joining(" AND ")))
                     .collect(Collectors.joining(" OR ", "(", ")"));
         }
 
-        /** A collation would ignore accents, and comparing with a number would convert a string. */
-        private String condition(String alias, int index) {
-            Column column = columns.get(index);
-            String name = alias + "." + dialect.name(column.name());
-            if (numeric(index)) {
-                return name + " = ?";
-            }
-            String text =
-                    values.get(index).ignoreCase()
-                            ? "CAST(LOWER(TRIM(CONVERT(%s USING utf8mb4))) AS BINARY)"
-                            : "CAST(TRIM(CONVERT(%s USING utf8mb4)) AS BINARY)";
-            return text.formatted(dialect.select(column, name)) + " = " + text.formatted("?");
-        }
-
-        private boolean numeric(int index) {
-            ValueKind form = columns.get(index).form();
-            return values.get(index).column().type().kind().numeric()
-                    && (form == ValueKind.WHOLE || form == ValueKind.DECIMAL);
-        }
-
         List<Object> arguments() {
-            return IntStream.range(0, values.size())
-                    .<Object>mapToObj(it ->
-                            numeric(it)
-                                    ? new BigDecimal(values.get(it).text())
-                                    : values.get(it).text())
-                    .toList();
+            return alternatives.stream().flatMap(List::stream).map(Comparison::argument).toList();
         }
+    }
+
+    private static String text(Dialect dialect, Column column, String alias) {
+        return "CONVERT("
+                + dialect.select(column, alias + "." + dialect.name(column.name()))
+                + " USING utf8mb4)";
     }
 
     private interface Work<T> {
@@ -92,8 +103,14 @@ public final class PersonRows implements MatchingRows {
                 return withoutTable;
             }
             List<Column> all = Columns.withInvisible(connection, address, true);
-            List<Column> columns = anyOf.stream().map(it -> column(it.column(), all)).toList();
-            return work.run(connection, new Filter(address.dialect(), anyOf, columns));
+            List<List<Comparison>> alternatives = new ArrayList<>();
+            for (List<KeyValue> values : anyOf) {
+                alternatives.add(
+                        values.stream()
+                                .map(it -> new Comparison(it, column(it.column(), all)))
+                                .toList());
+            }
+            return work.run(connection, new Filter(address.dialect(), alternatives));
         });
     }
 
@@ -133,6 +150,41 @@ public final class PersonRows implements MatchingRows {
                         .formatted(address.sql(), period, filter.sql("t"), lock);
         return Long.parseLong(
                 Connections.ask(connection, select, filter.arguments()).orElseThrow());
+    }
+
+    @Override
+    public void read(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, "", visitor);
+    }
+
+    @Override
+    public void readOthers(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, " IS NOT TRUE", visitor);
+    }
+
+    private void read(List<Field> fields, String test, Consumer<List<String>> visitor) {
+        Dialect dialect = address.dialect();
+        boolean _ =
+                apply(
+                        false,
+                        (connection, filter) -> {
+                            List<Column> all = Columns.withInvisible(connection, address, true);
+                            String columns =
+                                    fields.stream()
+                                            .map(it -> text(dialect, column(it, all), "t"))
+                                            .collect(Collectors.joining(", "));
+                            String select =
+                                    "SELECT %s FROM %s t WHERE %s%s"
+                                            .formatted(
+                                                    columns, address.sql(), filter.sql("t"), test);
+                            Connections.forEach(
+                                    connection,
+                                    select,
+                                    filter.arguments(),
+                                    dialect.driver().fetchSize(),
+                                    visitor);
+                            return true;
+                        });
     }
 
     @Override

@@ -19,29 +19,32 @@ import java.util.stream.Collectors;
  * The condition that selects a person's rows. The values are parameters, so that they are not part
  * of the statements that the server shows to other sessions.
  *
- * @param comparisons the alternatives, each with one parameter
+ * @param alternatives the comparisons of which a row must satisfy all
  */
-record KeyCondition(List<Comparison> comparisons) {
+record KeyCondition(List<List<Comparison>> alternatives) {
 
     private static final Set<Integer> NUMBERS =
             Set.of(Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC);
 
     /**
-     * One alternative.
+     * A comparison with one parameter.
      *
      * @param sql a format in which {@code %s} is the column
      */
     record Comparison(String column, String sql, Object value) {}
 
-    static KeyCondition of(DatasetUri table, List<Column> columns, List<KeyValue> values) {
-        List<Comparison> comparisons = new ArrayList<>();
-        for (KeyValue value : values) {
-            comparisons.add(comparison(column(table, columns, value.column()), value));
+    static KeyCondition of(DatasetUri table, List<Column> columns, List<List<KeyValue>> anyOf) {
+        List<List<Comparison>> alternatives = new ArrayList<>();
+        for (List<KeyValue> all : anyOf) {
+            alternatives.add(
+                    all.stream()
+                            .map(it -> comparison(column(table, columns, it.column()), it))
+                            .toList());
         }
-        return new KeyCondition(comparisons);
+        return new KeyCondition(alternatives);
     }
 
-    private static Column column(DatasetUri table, List<Column> columns, Field field) {
+    static Column column(DatasetUri table, List<Column> columns, Field field) {
         List<String> names = columns.stream().map(Column::name).toList();
         int[] matched = new ColumnNames(List.of(field)).match(names).columns();
         for (int i = 0; i < matched.length; i++) {
@@ -50,7 +53,7 @@ record KeyCondition(List<Comparison> comparisons) {
             }
         }
         throw PostgresError.COLUMN_MISSING.exception(
-                "'" + table + "' has no column, or several, for the key '" + field.name() + "'",
+                "'" + table + "' has no column, or several, for '" + field.name() + "'",
                 "specify the exact name with @Name(\"…\"), and run the pipeline again");
     }
 
@@ -76,12 +79,15 @@ record KeyCondition(List<Comparison> comparisons) {
 
     /** Returns the condition on the table with an alias. */
     String sql(String alias) {
-        return comparisons.stream()
-                .map(it -> it.sql().formatted(Sql.name(alias, it.column())))
+        return alternatives.stream()
+                .map(all ->
+                        all.stream()
+                                .map(it -> it.sql().formatted(Sql.name(alias, it.column())))
+                                .collect(Collectors.joining(" AND ")))
                 .collect(Collectors.joining(" OR ", "(", ")"));
     }
 
     List<Object> parameters() {
-        return comparisons.stream().map(Comparison::value).toList();
+        return alternatives.stream().flatMap(List::stream).map(Comparison::value).toList();
     }
 }

@@ -1,22 +1,28 @@
 package io.runink.connector.postgres.erase;
 
+import io.runink.api.contract.Field;
 import io.runink.connector.postgres.server.Columns;
 import io.runink.connector.postgres.server.ConnectionFactory;
 import io.runink.connector.postgres.server.DatasetUri;
 import io.runink.connector.postgres.server.Sql;
 import io.runink.connector.postgres.server.Transactions;
+import io.runink.relational.Column;
 import io.runink.relational.Connections;
 import io.runink.spi.connector.SinkContext;
 import io.runink.spi.erasure.KeyValue;
-import io.runink.spi.erasure.MatchingRows;
+import io.runink.spi.erasure.ReadableRows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The rows of a person in a table, including those of its partitions and descendants. */
-public final class PersonRows implements MatchingRows {
+public final class PersonRows implements ReadableRows {
+
+    private static final int FETCH_ROWS = 1000;
 
     /** Makes a policy that would hide rows an error, instead of a wrong count. */
     private static final String ALL_ROWS = "SET LOCAL row_security = off";
@@ -36,10 +42,10 @@ public final class PersonRows implements MatchingRows {
             """;
 
     private final DatasetUri table;
-    private final List<KeyValue> values;
+    private final List<List<KeyValue>> values;
     private final Connection connection;
 
-    public PersonRows(SinkContext context, List<KeyValue> values) {
+    public PersonRows(SinkContext context, List<List<KeyValue>> values) {
         this.table = DatasetUri.parse(context.uri());
         this.values = values;
         this.connection = ConnectionFactory.of(context).open();
@@ -60,6 +66,39 @@ public final class PersonRows implements MatchingRows {
             }
             connection.rollback();
             return new Count(rows, "");
+        } catch (SQLException e) {
+            throw table.failure(e);
+        }
+    }
+
+    @Override
+    public void read(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, "", visitor);
+    }
+
+    @Override
+    public void readOthers(List<Field> columns, Consumer<List<String>> visitor) {
+        read(columns, " IS NOT TRUE", visitor);
+    }
+
+    private void read(List<Field> fields, String test, Consumer<List<String>> visitor) {
+        try {
+            Transactions.beginSnapshot(connection);
+            if (kind().isPresent()) {
+                KeyCondition key = condition();
+                List<Column> all = Columns.ofTable(connection, table.sql());
+                String columns =
+                        fields.stream()
+                                .map(it ->
+                                        Sql.name("t", KeyCondition.column(table, all, it).name())
+                                                + "::text")
+                                .collect(Collectors.joining(", "));
+                String select =
+                        "SELECT %s FROM %s t WHERE %s%s"
+                                .formatted(columns, table.sql(), key.sql("t"), test);
+                Connections.forEach(connection, select, key.parameters(), FETCH_ROWS, visitor);
+            }
+            connection.rollback();
         } catch (SQLException e) {
             throw table.failure(e);
         }
