@@ -1,6 +1,6 @@
 /** Plans, which divide a DAG into slices, and their placement on agents. */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 @NullMarked
 package io.runink.api.plan;
 

@@ -88,7 +88,8 @@ public final class DefaultRowRemoval implements RowRemoval {
         secrets.add(tables.work().secret());
         tables.work().tables().stream()
                 .flatMap(it -> it.keys().stream())
-                .flatMap(it -> it.masks().stream())
+                .flatMap(it -> it.forms().stream())
+                .flatMap(List::stream)
                 .forEach(it -> secrets.add(it.secret()));
         return new Authority(
                 List.copyOf(secrets), tables.authority().hosts(), tables.authority().role());

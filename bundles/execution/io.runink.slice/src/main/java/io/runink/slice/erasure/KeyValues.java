@@ -37,10 +37,9 @@ record KeyValues(Secrets secrets, BufferAllocator allocator) {
                                     person.toLowerCase(Locale.ROOT),
                                     person.toUpperCase(Locale.ROOT))
                             : List.of(person);
-            for (ErasureWork.Mask mask : key.masks()) {
-                ColumnMask how =
-                        ColumnMask.of(column.type(), mask.masking(), mask.secret(), null, secrets);
-                spellings.forEach(it -> values.add(new KeyValue(column, masked(it, how), false)));
+            for (List<ErasureWork.Mask> form : key.forms()) {
+                spellings.forEach(
+                        it -> values.add(new KeyValue(column, masked(it, column, form), false)));
             }
         }
         return values.stream().distinct().toList();
@@ -66,6 +65,18 @@ record KeyValues(Secrets secrets, BufferAllocator allocator) {
     private static Optional<String> integer(Optional<BigDecimal> number, int bits) {
         return number.filter(it -> it.scale() <= 0 && it.toBigInteger().bitLength() < bits)
                 .map(BigDecimal::toPlainString);
+    }
+
+    private String masked(String clear, Field column, List<ErasureWork.Mask> form) {
+        String text = clear;
+        for (ErasureWork.Mask mask : form) {
+            text =
+                    masked(
+                            text,
+                            ColumnMask.of(
+                                    column.type(), mask.masking(), mask.secret(), null, secrets));
+        }
+        return text;
     }
 
     private String masked(String text, ColumnMask how) {

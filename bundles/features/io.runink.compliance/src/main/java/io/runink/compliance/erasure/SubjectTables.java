@@ -15,17 +15,20 @@ import io.runink.api.run.Bindings;
 import io.runink.api.scheme.Schemes;
 import io.runink.compliance.cluster.ErasureLock;
 import io.runink.compliance.dependency.DatasetServices;
+import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.KeyColumns;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.OtherSource;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
-import io.runink.dataset.Content;
+import io.runink.compliance.table.KeyForms;
+import io.runink.compliance.table.TableColumns;
 import io.runink.dataset.Dataset;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
 import io.runink.service.preview.RowRemoval;
 import io.runink.servicekit.context.ServiceContext;
+import io.runink.servicekit.history.DatasetChangeLog;
 import io.runink.servicekit.history.StoredDatasets;
 import io.runink.spi.connector.ColumnNames;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +41,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts a person's rows in the tables that pipelines read and write, and deletes them from those
@@ -54,6 +59,7 @@ final class SubjectTables {
      * @param keys the key columns of that run
      * @param complete whether these find all rows of the person
      * @param held the reason for a legal hold; empty for none
+     * @param gap why it is not complete, and the remedy; empty if no particular reason is known
      */
     record Table(
             DatasetName dataset,
@@ -61,7 +67,19 @@ final class SubjectTables {
             Node node,
             List<ErasureWork.Key> keys,
             boolean complete,
-            String held) {
+            String held,
+            TableColumns columns,
+            String gap) {
+
+        Table(
+                DatasetName dataset,
+                PipelineRun by,
+                Node node,
+                List<ErasureWork.Key> keys,
+                boolean complete,
+                String held) {
+            this(dataset, by, node, keys, complete, held, TableColumns.NONE, "");
+        }
 
         /**
          * Combines two uses. Only the later keys count: an earlier one may have been a mistake that
@@ -70,16 +88,14 @@ final class SubjectTables {
         private Table and(Table later, String hold) {
             List<ErasureWork.Key> merged = new ArrayList<>();
             for (ErasureWork.Key it : later.keys) {
-                Stream<ErasureWork.Mask> before =
-                        keys.stream()
-                                .filter(old -> same(old, it))
-                                .filter(_ -> it.column().type().kind() == DataType.Kind.STRING)
-                                .flatMap(old -> old.masks().stream());
                 merged.add(
-                        new ErasureWork.Key(
-                                it.column(),
-                                it.ignoreCase(),
-                                Stream.concat(it.masks().stream(), before).distinct().toList()));
+                        it.plus(
+                                keys.stream()
+                                        .filter(old -> same(old, it))
+                                        .filter(_ ->
+                                                it.column().type().kind() == DataType.Kind.STRING)
+                                        .flatMap(old -> old.forms().stream())
+                                        .toList()));
             }
             boolean kept =
                     keys.stream().allMatch(old -> merged.stream().anyMatch(it -> same(old, it)));
@@ -89,13 +105,15 @@ final class SubjectTables {
                     later.node,
                     merged,
                     complete && later.complete && kept,
-                    hold);
+                    hold,
+                    later.columns,
+                    later.gap.isEmpty() ? gap : later.gap);
         }
 
         /** Combines the uses by two pipelines, each of which may declare a legal hold. */
         private Table andOther(Table later) {
             String hold = held.isEmpty() ? later.held : held;
-            return later.keys.isEmpty() ? with(false, hold) : and(later, hold);
+            return later.keys.isEmpty() ? with(false, hold) : and(later, hold).reading(columns);
         }
 
         private Set<String> keyNames() {
@@ -105,7 +123,11 @@ final class SubjectTables {
         }
 
         private Table with(boolean covered, String hold) {
-            return new Table(dataset, by, node, keys, covered, hold);
+            return new Table(dataset, by, node, keys, covered, hold, columns, gap);
+        }
+
+        private Table reading(TableColumns more) {
+            return new Table(dataset, by, node, keys, complete, held, columns.plus(more), gap);
         }
 
         private static boolean same(ErasureWork.Key old, ErasureWork.Key now) {
@@ -131,6 +153,7 @@ final class SubjectTables {
     private final SubjectKey key;
     private final List<PipelineRun> runs;
     private final DatasetRecords records;
+    private final KeyForms forms;
     private final List<OtherSource> others = new ArrayList<>();
 
     /**
@@ -148,6 +171,10 @@ final class SubjectTables {
         this.key = key;
         this.runs = runs;
         this.records = StoredDatasets.read(context);
+        DatasetChangeLog log = new DatasetChangeLog(context);
+        this.forms =
+                new KeyForms(
+                        records, (herd, name) -> log.fingerprint(datasets.masks(), herd, name));
     }
 
     /** Adds the source tables that only earlier runs have selected. */
@@ -162,8 +189,31 @@ final class SubjectTables {
      * @param delete whether to delete the rows first, except in sources and under a legal hold
      */
     Map<Table, Result> run(boolean delete) {
+        return run(tables(), it -> work(it, delete, null));
+    }
+
+    /**
+     * Digests the personal values of the tables whose connectors can search.
+     *
+     * @param among see {@link ErasureWork.Values#among}
+     */
+    Map<Table, Result> digests(String salt, List<String> among) {
+        return run(
+                tables().stream().filter(it -> !it.columns().values().isEmpty()).toList(),
+                it ->
+                        work(
+                                it,
+                                false,
+                                new ErasureWork.Values(
+                                        salt,
+                                        it.columns().values(),
+                                        PersonalValues.LENGTH_MIN,
+                                        among)));
+    }
+
+    private Map<Table, Result> run(Collection<Table> all, Function<Table, ErasureWork.Table> task) {
         Map<Login, List<Table>> logins =
-                tables().stream()
+                all.stream()
                         .filter(it -> !it.keys().isEmpty())
                         .collect(
                                 Collectors.groupingBy(
@@ -171,7 +221,7 @@ final class SubjectTables {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         Map<Table, Result> results = new LinkedHashMap<>();
-        logins.forEach((login, tables) -> results.putAll(run(login, tables, delete)));
+        logins.forEach((login, tables) -> results.putAll(run(login, tables, task)));
         results.values().removeIf(it -> !it.supported());
         return results;
     }
@@ -243,16 +293,8 @@ final class SubjectTables {
             PipelineRun by = end.getKey();
             Node node = end.getValue();
             if (isTable(by, node)) {
-                KeyColumns columns = KeyColumns.of(context.plugins(), key, by, node);
                 boolean sink = node instanceof Node.Sink;
-                Table table =
-                        new Table(
-                                by.dataset(context, node),
-                                by,
-                                node,
-                                sink ? inStoredForms(by, node, columns.keys()) : columns.keys(),
-                                columns.complete() && (!sink || by.hasOneDataset(context, node)),
-                                holds.reason(by, node, by.dataset(context, node)));
+                Table table = table(by, node, holds);
                 Place place =
                         new Place(
                                 table.dataset(),
@@ -289,50 +331,41 @@ final class SubjectTables {
                         .isPresent();
     }
 
-    /** Adds the masks that the keys have in the records of a table and of its inputs. */
-    private List<ErasureWork.Key> inStoredForms(
-            PipelineRun by, Node sink, List<ErasureWork.Key> keys) {
+    private Table table(PipelineRun by, Node node, LegalHolds holds) {
         Schemes schemes = by.schemes(context);
-        List<DatasetRecord> table =
-                Dataset.of(by.run().herd(), by.allPartitions(context, sink), schemes)
+        List<DatasetRecord> stored =
+                Dataset.of(by.run().herd(), by.allPartitions(context, node), schemes)
                         .map(it -> records.overlapping(it, schemes))
                         .orElse(List.of());
-        List<Content> stored =
-                records.withInputs(table).stream()
-                        .flatMap(it -> it.layers().stream())
-                        .map(it -> records.content(it.content()))
-                        .toList();
-        return keys.stream()
-                .map(it ->
-                        it.column().type().kind() == DataType.Kind.STRING
-                                ? inForms(it, stored)
-                                : it)
-                .toList();
+        KeyColumns declared = KeyColumns.of(context.plugins(), key, by, node);
+        KeyForms.Found found = forms.of(by.run().herd(), stored, declared.keys());
+        TableColumns columns = TableColumns.of(context.plugins(), key, by, node, declared.keys());
+        String gap = found.gap().isEmpty() ? columns.gap() : found.gap();
+        if (node instanceof Node.Source
+                && declared.keys().stream().anyMatch(it -> !it.forms().isEmpty())
+                && stored.stream().allMatch(it -> it.layers().isEmpty())) {
+            gap =
+                    "only its contract states the mask of its key, so the secret is unknown;"
+                            + " search it yourself";
+        }
+        DatasetName dataset = by.dataset(context, node);
+        return new Table(
+                dataset,
+                by,
+                node,
+                found.keys(),
+                declared.complete()
+                        && gap.isEmpty()
+                        && (node instanceof Node.Source || by.hasOneDataset(context, node)),
+                holds.reason(by, node, dataset),
+                columns,
+                gap);
     }
 
-    private static ErasureWork.Key inForms(ErasureWork.Key key, List<Content> stored) {
-        String name = ColumnNames.sourceName(key.column());
-        // An input can have the key under another name.
-        Stream<ErasureWork.Mask> masks =
-                stored.stream()
-                        .flatMap(it ->
-                                Stream.concat(
-                                        it.column(name).stream(),
-                                        it.columns().stream().filter(Content.Column::key)))
-                        .flatMap(it -> it.forms().stream())
-                        .flatMap(it -> it.masks().stream())
-                        .filter(it -> it.method().keyed())
-                        .map(it -> new ErasureWork.Mask(it.method(), it.key()));
-        return new ErasureWork.Key(
-                key.column(),
-                key.ignoreCase(),
-                Stream.concat(key.masks().stream(), masks).distinct().toList());
-    }
-
-    private Map<Table, Result> run(Login login, List<Table> tables, boolean delete) {
+    private Map<Table, Result> run(
+            Login login, List<Table> tables, Function<Table, ErasureWork.Table> task) {
         String secret = HeldKey.name(ErasureRequests.newId());
-        ErasureWork work =
-                new ErasureWork(secret, tables.stream().map(it -> work(it, delete)).toList());
+        ErasureWork work = new ErasureWork(secret, tables.stream().map(task).toList());
         Map<Table, Result> results = new LinkedHashMap<>();
         try {
             List<Result> found = run(new RowRemoval.Tables(login.herd(), login.authority(), work));
@@ -364,13 +397,16 @@ final class SubjectTables {
         }
     }
 
-    private ErasureWork.Table work(Table table, boolean delete) {
+    private ErasureWork.Table work(
+            Table table, boolean delete, ErasureWork.@Nullable Values values) {
         Node node = table.node();
         return new ErasureWork.Table(
                 table.by().absolute(context, node),
                 node instanceof Node.Sink sink ? sink.options() : ((Node.Source) node).options(),
                 table.by().dag().authority(node.name()).secrets(),
                 table.keys(),
-                delete && node instanceof Node.Sink && table.held().isEmpty());
+                delete && node instanceof Node.Sink && table.held().isEmpty(),
+                table.columns().versions(),
+                values);
     }
 }

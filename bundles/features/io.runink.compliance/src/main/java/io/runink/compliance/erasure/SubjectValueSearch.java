@@ -15,6 +15,7 @@ import io.runink.compliance.file.PersonalValues;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ComplianceError;
 import io.runink.service.preview.RowScan;
 import io.runink.service.preview.RowSearch;
@@ -23,12 +24,14 @@ import io.runink.spi.connector.ColumnNames;
 import io.runink.support.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -217,9 +220,48 @@ record SubjectValueSearch(
         }
     }
 
-    /** Returns the digests of the values that only this person has. All rows are compared. */
+    /** Returns the digests of the values in files that only this person has. */
     PersonalValues words() {
+        return words((_, _) -> Map.of());
+    }
+
+    /**
+     * Returns the digests of the values in files and tables that only this person has. All rows are
+     * compared.
+     *
+     * @param unread receives the tables whose values are missing, with the reasons
+     */
+    PersonalValues words(VisiblePipelines pipelines, Map<String, String> unread) {
+        List<PipelineRun> runs =
+                pipelines.versions().stream()
+                        .sorted(Comparator.comparing(it -> it.run().started()))
+                        .toList();
+        SubjectTables tables =
+                new SubjectTables(context, datasets, key, runs).including(pipelines.others());
+        return words((salt, among) -> {
+            Map<String, String> found = new HashMap<>();
+            tables.digests(salt, among)
+                    .forEach((table, result) -> {
+                        if (result.digests() != null) {
+                            found.putAll(result.digests());
+                        } else {
+                            // A slice of an earlier release ignores the request, and reports no
+                            // failure.
+                            String why =
+                                    result.failure().isEmpty()
+                                            ? "an older node; upgrade it"
+                                            : result.failure();
+                            unread.put(
+                                    table.dataset().uri(), "reading its values failed with " + why);
+                        }
+                    });
+            return found;
+        });
+    }
+
+    private PersonalValues words(BiFunction<String, List<String>, Map<String, String>> tables) {
         PersonalValues words = PersonalValues.none();
+        words.columns().putAll(tables.apply(words.salt(), List.of()));
         List<Read> read = read();
         for (Read it : read) {
             for (String found : scan(it, words, OWN, List.of())) {
@@ -232,6 +274,7 @@ record SubjectValueSearch(
             for (Read it : read) {
                 scan(it, words, SHARED, own).forEach(words.columns()::remove);
             }
+            words.columns().keySet().removeAll(tables.apply(words.salt(), own).keySet());
         }
         return words;
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sources whose values an approval cannot erase from text. */
 record TextGaps(
@@ -36,7 +37,12 @@ record TextGaps(
     }
 
     List<Erasure.Left> ofApproval() {
-        return current().entrySet().stream()
+        return ofApproval(Map.of());
+    }
+
+    /** Also has the tables whose values the approval could not read, with the reasons. */
+    List<Erasure.Left> ofApproval(Map<String, String> unread) {
+        return Stream.concat(current().entrySet().stream(), unread.entrySet().stream())
                 .map(it -> Erasure.Left.unsearched(it.getKey(), it.getValue() + "; then " + AGAIN))
                 .toList();
     }
@@ -76,8 +82,10 @@ record TextGaps(
                         Collectors.toMap(
                                 it -> it,
                                 _ ->
-                                        "an erasure missed a renamed column, and its repetition"
-                                                + " found those values only if the source still"
-                                                + " had them"));
+                                        "an erasure missed a renamed column or could not read a"
+                                                + " table,"
+                                                + " and its repetition found those values only"
+                                                + " if the source"
+                                                + " still had them"));
     }
 }

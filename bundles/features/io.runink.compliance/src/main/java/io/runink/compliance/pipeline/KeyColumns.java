@@ -60,27 +60,29 @@ public record KeyColumns(List<ErasureWork.Key> keys, boolean complete) {
             }
             boolean computed =
                     origins.isEmpty() || origins.stream().anyMatch(it -> it.has(Change.COMPUTED));
-            List<ErasureWork.Mask> masks =
-                    origins.stream()
-                            .flatMap(it -> it.masks().stream())
-                            .map(it -> new ErasureWork.Mask(it.method(), it.key()))
-                            .distinct()
-                            .toList();
+            List<List<ErasureWork.Mask>> forms = origins.stream().map(KeyColumns::form).toList();
             // Other masks give several persons the same value.
             if (!computed
                     && COMPARABLE.contains(column.type().kind())
-                    && masks.stream().allMatch(it -> it.masking().keyed())) {
+                    && forms.stream().flatMap(List::stream).allMatch(it -> it.masking().keyed())) {
                 boolean caseless =
                         key.ignoresCase(column.name())
                                 || origins.stream()
                                         .anyMatch(it -> key.ignoresCase(it.field().name()));
-                keys.add(new ErasureWork.Key(external(by, node, column), caseless, masks));
-                complete &= masks.size() <= 1;
+                keys.add(
+                        new ErasureWork.Key(external(by, node, column), caseless, List.of())
+                                .plus(forms));
             } else {
                 complete = false;
             }
         }
         return new KeyColumns(keys, complete && !keys.isEmpty());
+    }
+
+    private static List<ErasureWork.Mask> form(ColumnOrigin origin) {
+        return origin.masks().stream()
+                .map(it -> new ErasureWork.Mask(it.method(), it.key()))
+                .toList();
     }
 
     /** Returns a column with its present and previous name in the table, as its writer gets it. */

@@ -35,9 +35,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rows of a table are deleted only by columns that are known to identify the person. */
 final class SubjectTablesTest {
@@ -206,6 +210,90 @@ final class SubjectTablesTest {
                         copy("2", "csv://in.csv", SINK, second));
         return List.copyOf(new SubjectTables(context, bench.datasets(), ADA, runs).tables())
                 .getFirst();
+    }
+
+    /** The primary key and the subject key are named by their columns; 'room' is personal. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    history | latest | id | room | ''   | id | true
+                    history | latest | id | id   | room | id | true
+                    history | latest | id | id   | ''   | '' | true
+                    upsert  | latest | id | room | ''   | id | true
+                    append  | all    | '' | id   | room | id | true
+                    append  | all    | '' | id   | ''   | '' | true
+                    append  | all    | '' | room | ''   | '' | false
+                    append  | ''     | '' | room | ''   | '' | true
+                    """)
+    void versionsAreRelatedByARowKeyOrTheSearchIsIncomplete(
+            String mode,
+            String changes,
+            String primary,
+            String subject,
+            String column,
+            String related,
+            boolean complete) {
+        DataType text = DataType.of(DataType.Kind.STRING);
+        Contract contract =
+                new Contract(
+                        "Written",
+                        "visit",
+                        "1.0.0",
+                        "",
+                        "Written",
+                        List.of(
+                                new Field("id", "id", text, false, null, null),
+                                new Field("room", "room", text, true, null, null)),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        primary.isEmpty() ? List.of() : List.of(primary),
+                        new TreeMap<>(Map.of("subject-key", subject)));
+        Node.Source source =
+                new Node.Source(
+                        "in",
+                        "csv://in.csv",
+                        "Written",
+                        true,
+                        new TreeMap<>(Map.of("changes", List.of(changes))));
+        Node.Sink sink =
+                new Node.Sink(
+                        "table", TABLE, "Written", new TreeMap<>(Map.of("mode", List.of(mode))));
+        PipelineRun copy = copy("1", "csv://in.csv", sink, contract);
+        Dag dag =
+                new Dag(
+                        Dag.FORMAT,
+                        "Load",
+                        "inn",
+                        new TreeMap<>(),
+                        List.of(contract),
+                        List.of(source, sink),
+                        copy.dag().edges(),
+                        List.of(),
+                        new TreeMap<>());
+        List<PipelineRun> runs = List.of(new PipelineRun(copy.run(), dag, List.of()));
+
+        SubjectTables.Table table =
+                List.copyOf(
+                                new SubjectTables(
+                                                context,
+                                                bench.datasets(),
+                                                SubjectKey.of("ada", column, List.of()),
+                                                runs)
+                                        .tables())
+                        .getFirst();
+
+        assertThat(
+                        Stream.ofNullable(table.columns().versions())
+                                .flatMap(it -> it.key().stream())
+                                .map(Field::name)
+                                .collect(Collectors.joining()))
+                .isEqualTo(related);
+        assertThat(table.complete()).isEqualTo(complete);
+        assertThat(table.columns().values()).extracting(Field::name).contains("room", subject);
     }
 
     @Test
