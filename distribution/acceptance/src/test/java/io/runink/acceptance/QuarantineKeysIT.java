@@ -197,14 +197,14 @@ final class QuarantineKeysIT extends ItemPipelines {
                 "@Label(name = \"subject-key\", value = \"id\")",
                 "@Pii @Length(max = 5) String name");
         scenario(FILE, "\"csv://out.csv\"");
-        runi.write("in.csv", "id,amount,name\n1,5,ann\n2222,-7,bob\n3,5,carolina\n");
+        runi.write("in.csv", "id,amount,name\n1,5,ann\n2222,-7,bob\n3,5,carolina\n4,-8,dan\n");
         String first = load().path("run").asText();
         runi.run("quarantine", "replay", first, "--rule", "amount.greater-than", "--set", NEGATE)
                 .exits(0);
         assertThat(replay(herd.rejecting().getFirst(), "name = 'carol'"))
                 .contains("Also correct 1 row in the source");
         assertThat(open(load().path("run").asText())).containsExactly(3);
-        assertThat(written("")).containsExactly("1,5", "2222,7");
+        assertThat(written("")).containsExactly("1,5", "2222,7", "4,8");
 
         JsonNode plan =
                 runi.run(
@@ -219,9 +219,9 @@ final class QuarantineKeysIT extends ItemPipelines {
         JsonNode erasure =
                 runi.run("compliance", "approve", plan.path("request").asText(), "--json").json();
         assertThat(erasure.path("state").asText()).as(plan + "\n" + erasure).isEqualTo("done");
-        assertThat(written("")).containsExactly("1,5");
+        assertThat(written("")).containsExactly("1,5", "4,8");
         assertThat(load().path("warnings").findValuesAsText("code"))
-                .doesNotContain("RNK-QUARANTINE-015", "RNK-QUARANTINE-016");
-        assertThat(written("")).containsExactly("1,5");
+                .doesNotContain("RNK-QUARANTINE-016");
+        assertThat(written("")).containsExactly("1,5", "4,8");
     }
 }

@@ -24,6 +24,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.api.run.RunReport;
 import io.runink.api.run.RunStatus;
 import io.runink.api.run.SlicePool;
+import io.runink.api.secret.Sealer;
 import io.runink.api.secret.SecretStore;
 import io.runink.compliance.dependency.DatasetServices;
 import io.runink.compliance.dependency.LineageServices;
@@ -121,6 +122,7 @@ public final class ComplianceFixture extends ServiceBench {
         add(SecretStore.class, new Secrets());
         add(LineageQueries.class, new Lineage());
         add(SlicePool.class, new Slices());
+        add(Sealer.class, new Unencrypted());
         add(RowSearch.class, new NoMatches());
         add(QuarantineService.class, only(QuarantineService.class, "discardErased", null));
         add(RowTracking.class, only(RowTracking.class, "track", new NoRows()));
@@ -145,6 +147,18 @@ public final class ComplianceFixture extends ServiceBench {
                                 "a test"));
         Files.createDirectories(home.resolve("dags"));
         Files.writeString(new DagStore(home).jar(Samples.DIGEST), "");
+    }
+
+    private static final class Unencrypted implements Sealer {
+        @Override
+        public String seal(String place, byte[] value) {
+            return new String(value, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public byte[] unseal(String place, String sealed) {
+            return sealed.getBytes(StandardCharsets.UTF_8);
+        }
     }
 
     /** Records the herds whose slices are retired. */
@@ -350,7 +364,7 @@ public final class ComplianceFixture extends ServiceBench {
                         List.of(),
                         null,
                         origin));
-        return Files.writeString(home.resolve("quarantine").resolve(id + ".repairs"), "");
+        return Files.writeString(home.resolve("quarantine").resolve(id + ".repairs"), "damaged");
     }
 
     void decision(Instant at, String who, String what, String on) {

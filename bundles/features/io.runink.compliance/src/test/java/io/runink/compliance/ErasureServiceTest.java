@@ -37,6 +37,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ErasureServiceTest {
 
@@ -365,6 +367,29 @@ final class ErasureServiceTest {
         service.approve(owner, request());
 
         assertThat(corrections).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {"id":"***"}     | true
+                    {"id":"******7"} | true
+                    {"raw":"***"}    | true
+                    {"id":"G2"}      | false
+                    {"e_mail":"***"} | false
+                    """)
+    void aRejectedRowThatHidesItsKeyIsAGapWithACommand(String values, boolean gap)
+            throws IOException {
+        String run = queue("G2");
+        Path file = bench.home.resolve("quarantine/" + run + ".jsonl");
+        Files.writeString(file, Files.readString(file).replace("{\"id\":\"G2\"}", values));
+
+        ErasurePlan plan = service.plan(owner, new ErasureQuery(GUEST, false, false));
+
+        assertThat(plan.unsearched().toString().contains("runi quarantine discard " + run))
+                .isEqualTo(gap);
     }
 
     /** Gives the run two rejected rows: one that was erased earlier, and one of a guest. */

@@ -3,14 +3,18 @@ package io.runink.compliance.erasure;
 import io.runink.api.contract.Field;
 import io.runink.api.dag.Node;
 import io.runink.api.flow.ColumnLabels;
+import io.runink.api.flow.ColumnMarks;
 import io.runink.api.flow.ColumnOrigin;
 import io.runink.api.run.RunRecord;
+import io.runink.compliance.file.ErasedCorrections;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.service.preview.RowSearch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the rejected rows of one run with a person's key, wherever its steps have moved it. */
@@ -40,6 +45,7 @@ final class RejectedKeys {
 
     private final Optional<PipelineRun> by;
     private final Map<List<String>, Columns> byNodes = new HashMap<>();
+    private final Map<List<String>, Optional<Set<String>>> personal = new HashMap<>();
 
     RejectedKeys(SubjectValueSearch search, RunKeys inherited, RunRecord run) {
         this.search = search;
@@ -75,6 +81,77 @@ final class RejectedKeys {
                                 columns(row).derived.stream(),
                                 columns(row).assumed.stream().filter(_ -> keyless))
                         .anyMatch(it -> word.matcher(RowSearch.foldCase(values.text(it))).find());
+    }
+
+    /**
+     * Returns whether a row may describe the person without showing a key. A key that is null in
+     * the source identifies nobody, as in a table.
+     */
+    boolean hidden(JsonRow row) {
+        JsonRow values = row.member("record");
+        Set<String> keys = columns(row).keys;
+        // Both masks of a queue begin with an asterisk.
+        boolean masked =
+                Stream.concat(keys.stream(), Stream.of("raw"))
+                        .anyMatch(it -> values.text(it).startsWith("*"));
+        Set<String> present =
+                personal.computeIfAbsent(
+                                List.of(row.text("step"), row.text("source")),
+                                this::personalColumns)
+                        .orElse(null);
+        return present != null && (masked || Collections.disjoint(keys, present));
+    }
+
+    /** Returns the columns of the first known node; empty unless they derive from personal data. */
+    private Optional<Set<String>> personalColumns(List<String> nodes) {
+        PipelineRun run = by.orElse(null);
+        if (run == null) {
+            return Optional.of(columns(nodes).keys).filter(it -> !it.isEmpty());
+        }
+        Node node =
+                nodes.stream()
+                        .flatMap(name ->
+                                run.dag().nodes().stream()
+                                        .filter(it ->
+                                                it.name().equals(name)
+                                                        && !(it instanceof Node.Dlq)))
+                        .findFirst()
+                        .orElse(null);
+        if (node == null) {
+            return Optional.of(Set.<String>of()).filter(_ -> EarlierRuns.personal(run.dag()));
+        }
+        boolean concerned =
+                !search.key().excludes(run, node)
+                        && Stream.concat(Stream.of(node), run.upstream(node).stream())
+                                .map(run::contract)
+                                .anyMatch(EarlierRuns::personal);
+        Set<String> names =
+                Stream.concat(Stream.of(node), run.inputs(node).stream())
+                        .flatMap(it -> run.contract(it).fields().stream())
+                        .map(Field::name)
+                        .collect(Collectors.toSet());
+        return Optional.of(names).filter(_ -> concerned);
+    }
+
+    /** Describes the corrections to erase with some rows of this run. */
+    ErasedCorrections corrections(Set<ErasedCorrections.Position> rows) {
+        return new ErasedCorrections(
+                rows,
+                (source, value) ->
+                        value.text() != null
+                                && RowSearch.foldCase(value.text().strip()).equals(folded)
+                                && columns(List.of(source)).keys.contains(value.column()),
+                (column, expression) ->
+                        word.matcher(RowSearch.foldCase(expression)).find() || !plain(column));
+    }
+
+    private boolean plain(String address) {
+        return by.isPresent()
+                && by.get().dag().contracts().stream()
+                        .flatMap(it -> it.fields().stream())
+                        .filter(it ->
+                                address.equals(it.name()) || address.startsWith(it.name() + "."))
+                        .noneMatch(ColumnMarks::mayBePersonal);
     }
 
     private Columns columns(JsonRow row) {

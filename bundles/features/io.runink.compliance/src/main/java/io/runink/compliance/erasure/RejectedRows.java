@@ -1,6 +1,7 @@
 package io.runink.compliance.erasure;
 
 import io.runink.api.access.Action;
+import io.runink.api.error.RuninkException;
 import io.runink.api.lineage.DatasetName;
 import io.runink.api.origin.InputFile;
 import io.runink.api.origin.RowIndex;
@@ -11,11 +12,15 @@ import io.runink.compliance.cluster.ClusterSearch;
 import io.runink.compliance.cluster.ErasureResponder;
 import io.runink.compliance.cluster.ErasureStore;
 import io.runink.compliance.dependency.QueueServices;
+import io.runink.compliance.file.CorrectionsFile;
+import io.runink.compliance.file.ErasedCorrections;
+import io.runink.compliance.file.ErasedCorrections.Position;
 import io.runink.compliance.file.JsonRow;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
@@ -36,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +52,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +71,9 @@ record RejectedRows(
         LegalHolds legalHolds) {
 
     private static final String ENDING = ".jsonl";
+
+    /** The largest page that the quarantine service returns. */
+    private static final int PAGE_ROWS = 10_000;
 
     RejectedRows(
             ServiceContext context,
@@ -101,13 +111,21 @@ record RejectedRows(
     private void erase(RunRecord run, Path file, List<Erasure.Deleted> deleted) throws IOException {
         Predicate<JsonRow> wanted = wanted(run);
         // Corrections go first: once the rows are blank, a repeated erasure cannot match them.
-        boolean[] found = {false};
+        Set<Position> found = new HashSet<>();
         List<Long> earlier =
-                RowRedactor.scan(file, row -> found[0] |= wanted.test(row)).orElse(null);
+                RowRedactor.scan(
+                                file,
+                                row -> {
+                                    if (wanted.test(row)) {
+                                        found.add(Position.of(row));
+                                    }
+                                })
+                        .orElse(null);
         RowRedactor.Blank blank =
                 new RowRedactor.Blank(new TreeSet<>(earlier == null ? List.of() : earlier), 0);
-        if (earlier != null && found[0]) {
-            corrections(repairs(replays(new PastRuns(context)), run.run()), deleted);
+        if (earlier != null && !found.isEmpty()) {
+            ErasedCorrections erased = new RejectedKeys(search, inherited, run).corrections(found);
+            corrections(repairs(replays(new PastRuns(context)), run.run()), erased, deleted);
             blank =
                     new ErasureStore(context.replica())
                             .change(file, () -> RowRedactor.blank(file, wanted));
@@ -138,12 +156,15 @@ record RejectedRows(
                 : Path.of(URI.create(queue.uri()));
     }
 
-    /** Deletes the corrections of replays, which may contain personal values. */
-    private void corrections(List<String> names, List<Erasure.Deleted> deleted) throws IOException {
-        for (String repairs : names) {
-            Path file = stored(repairs);
-            if (new ErasureStore(context.replica())
-                    .change(file, () -> Files.deleteIfExists(file))) {
+    /** Deletes the corrections of some rows, which may contain personal values. */
+    private void corrections(
+            List<RowReplay> replays, ErasedCorrections erased, List<Erasure.Deleted> deleted)
+            throws IOException {
+        for (RowReplay replay : replays) {
+            Path file = stored(replay.repairs());
+            CorrectionsFile all = new CorrectionsFile(file, replay.run(), queues.sealer());
+            if (all.has(erased)
+                    && new ErasureStore(context.replica()).change(file, () -> all.erase(erased))) {
                 deleted.add(new Erasure.Deleted("corrections", file.toString(), 1));
             }
         }
@@ -162,13 +183,24 @@ record RejectedRows(
                     replays.stream().filter(it -> it.started().isBefore(end)).toList();
             for (Erasure.Deleted it : erasure.deleted()) {
                 String run = it.file().replaceFirst(".*/quarantine/(.+)\\.jsonl", "$1");
-                List<String> names = repairs(earlier, run);
-                names.removeIf(name -> Files.notExists(stored(name)));
-                if (!names.isEmpty() && runs.included(run)) {
-                    corrections(names, new ArrayList<>());
+                List<RowReplay> missed = repairs(earlier, run);
+                missed.removeIf(replay -> Files.notExists(stored(replay.repairs())));
+                // A worker cannot tell the corrections of other persons from those to delete.
+                if (!missed.isEmpty() && runs.included(run) && queues.sealer().get().ready()) {
+                    corrections(missed, ofBlankRows(run), new ArrayList<>());
                 }
             }
         }
+    }
+
+    /** The person is no longer known, so any assignment to those rows may have their values. */
+    private ErasedCorrections ofBlankRows(String run) throws IOException {
+        Path queue = FileKind.QUARANTINE.in(context.kernel().home()).resolve(run + ENDING);
+        List<JsonRow> blank = Files.exists(queue) ? RowRedactor.blanked(queue) : List.of();
+        return new ErasedCorrections(
+                blank.stream().map(Position::of).collect(Collectors.toSet()),
+                (_, _) -> false,
+                (_, _) -> true);
     }
 
     /** Includes the history, because corrections outlast the Barn's record of their replay. */
@@ -182,8 +214,8 @@ record RejectedRows(
     }
 
     /** Includes replays of replays, because each one stores a copy of the earlier corrections. */
-    private static List<String> repairs(List<RunRecord> all, String run) {
-        List<String> repairs = new ArrayList<>();
+    private static List<RowReplay> repairs(List<RunRecord> all, String run) {
+        List<RowReplay> repairs = new ArrayList<>();
         List<String> replayed = new ArrayList<>(List.of(run));
         for (int i = 0; i < replayed.size(); i++) {
             for (RunRecord it : all) {
@@ -191,7 +223,7 @@ record RejectedRows(
                 if (replay != null
                         && replay.run().equals(replayed.get(i))
                         && !replayed.contains(it.run())) {
-                    repairs.add(replay.repairs());
+                    repairs.add(replay);
                     replayed.add(it.run());
                 }
             }
@@ -233,7 +265,9 @@ record RejectedRows(
 
         @Override
         public List<String> repairs(String id) {
-            return RejectedRows.repairs(context.runs().list(), id);
+            return RejectedRows.repairs(context.runs().list(), id).stream()
+                    .map(RowReplay::repairs)
+                    .toList();
         }
     }
 
@@ -314,6 +348,8 @@ record RejectedRows(
         Predicate<JsonRow> wanted = wanted(run, keys);
         int[] found = {0};
         int[] doubtful = {0};
+        int[] anonymous = {0};
+        Predicate<JsonRow> unattributed = unattributed(run, keys);
         // The empty text sorts first, so one row without a hold makes the queue erasable.
         SortedSet<String> holds = new TreeSet<>();
         Optional<List<Long>> parsed =
@@ -328,6 +364,8 @@ record RejectedRows(
                                 holds.add(hold(keys, row));
                             } else if (keys.mayHave(row)) {
                                 doubtful[0]++;
+                            } else if (unattributed.test(row)) {
+                                anonymous[0]++;
                             }
                         });
         if (found[0] > 0) {
@@ -341,6 +379,14 @@ record RejectedRows(
         if (parsed.isEmpty()) {
             return Optional.of("only rejected rows in JSON are searched");
         }
+        if (doubtful[0] == 0 && anonymous[0] > 0) {
+            return Optional.of(
+                    ("the key is masked or absent in %s; run 'runi quarantine discard %s"
+                                    + " --reason erasure', and 'runi quarantine withdraw %2$s' if"
+                                    + " corrections of them apply, then approve an erasure, which"
+                                    + " blanks them")
+                            .formatted(KeySearch.rows(anonymous[0]), run.run()));
+        }
         return doubtful[0] == 0
                 ? Optional.empty()
                 : Optional.of(
@@ -348,10 +394,77 @@ record RejectedRows(
                                 + KeySearch.rows(doubtful[0]));
     }
 
-    /** Matches the person's rows that are not held, by their key or their position in the input. */
+    /**
+     * Matches the rows to blank, unless they are held: the person's, by their key or their position
+     * in the input, and those that may be the person's and that nobody needs anymore.
+     */
     Predicate<JsonRow> wanted(RunRecord run) throws IOException {
         RejectedKeys keys = new RejectedKeys(search, inherited, run);
-        return wanted(run, keys).and(it -> hold(keys, it).isEmpty());
+        Map<String, Set<Position>> settled = new HashMap<>();
+        Predicate<JsonRow> unneeded =
+                it -> settled.computeIfAbsent(run.run(), this::settled).contains(Position.of(it));
+        return wanted(run, keys)
+                .or(unattributed(run, keys).and(unneeded))
+                .and(it -> hold(keys, it).isEmpty());
+    }
+
+    /**
+     * Matches the rows whose person neither a key nor a position identifies. A position does so
+     * while its file is unchanged, or if an erasure has noted the person's rows in that version.
+     */
+    private Predicate<JsonRow> unattributed(RunRecord run, RejectedKeys keys) throws IOException {
+        List<InputFile> inputs = inputs(run);
+        PipelineRun by = keys.by().orElse(null);
+        Set<Path> changed =
+                by == null
+                        ? Set.of()
+                        : Set.copyOf(
+                                RunInputs.of(context, queues.erasures(), List.of(), positions)
+                                        .changed(by)
+                                        .orElse(List.of()));
+        return row ->
+                keys.hidden(row)
+                        && (by == null
+                                || inputs.stream()
+                                        .noneMatch(it ->
+                                                it.source().equals(row.text("source"))
+                                                        && named(it, row.text("file"))
+                                                        && !changed.contains(Path.of(it.path()))));
+    }
+
+    /** Returns the rows that were discarded, or replayed without a correction that applies. */
+    private Set<Position> settled(String run) {
+        Map<Position, Boolean> settled = new HashMap<>();
+        var all = new QuarantineService.RowFilter("", "");
+        for (String next = "0"; next != null; ) {
+            var query =
+                    new QuarantineService.RejectedRowsQuery(
+                            run, all, false, PAGE_ROWS, Long.parseLong(next));
+            QuarantineService.QuarantinePage page;
+            try {
+                page = queues.quarantine().get().rows(context.caller(), query);
+            } catch (RuninkException _) {
+                // The rows remain, and the search that ends the erasure reports them.
+                return Set.of();
+            }
+            for (QuarantineService.QuarantinedRow it : page.rows()) {
+                settled.merge(
+                        new Position(it.letter().source(), it.letter().file(), it.letter().line()),
+                        it.state() == QuarantineService.RowState.DISCARDED
+                                || (it.state() == QuarantineService.RowState.REPLAYED
+                                        && !it.lasting()),
+                        Boolean::logicalAnd);
+            }
+            next = page.next();
+        }
+        settled.values().removeIf(it -> !it);
+        return settled.keySet();
+    }
+
+    private List<InputFile> inputs(RunRecord run) throws IOException {
+        return RowIndex.read(context.kernel().home(), run.run())
+                .map(RowIndex::inputs)
+                .orElse(List.of());
     }
 
     private String hold(RejectedKeys keys, JsonRow row) {
@@ -359,11 +472,7 @@ record RejectedRows(
     }
 
     private Predicate<JsonRow> wanted(RunRecord run, RejectedKeys keys) throws IOException {
-        List<InputFile> inputs =
-                RowIndex.read(context.kernel().home(), run.run())
-                        .map(RowIndex::inputs)
-                        .orElse(List.of());
-
+        List<InputFile> inputs = inputs(run);
         return row ->
                 keys.has(row)
                         || inputs.stream()

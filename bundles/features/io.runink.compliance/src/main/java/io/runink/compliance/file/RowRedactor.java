@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Removes the values from rejected rows. The rows remain, because rows are identified by their
@@ -93,6 +94,16 @@ public final class RowRedactor {
     public static Optional<List<Long>> scan(Path file, Consumer<JsonRow> visitor)
             throws IOException {
         return scan(file, _ -> true, visitor);
+    }
+
+    /** Returns the rows without values of a queue in JSON. */
+    public static List<JsonRow> blanked(Path file) throws IOException {
+        try (Stream<String> lines = Files.lines(file)) {
+            return lines.filter(it -> it.contains(NOTHING))
+                    .map(RowRedactor::row)
+                    .filter(RowRedactor::isBlank)
+                    .toList();
+        }
     }
 
     /** Returns the numbers of the rows without values, without parsing most of the others. */
