@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +35,14 @@ final class TableComplianceIT {
                 @Contract(id = "erased-stay", version = "1.0.0")
                 @Label(name = "subject-key", value = "guest")
                 record Stay(Integer id, String guest) {}
+
+                @Contract(id = "erased-member", version = "1.0.0")
+                @Label(name = "subject-key", value = "email")
+                record Member(@PrimaryKey @AtLeast("1") Integer id, @Pii String email, @Pii String name) {}
+
+                @Contract(id = "erased-copy", version = "1.0.0")
+                @Label(name = "subject-key", value = "email")
+                record Copy(Integer id, String email) {}
 
                 @Contract(id = "erased-bill", version = "1.0.0")
                 @Label(name = "subject-key", value = "guest")
@@ -150,6 +161,93 @@ final class TableComplianceIT {
         assertThat(erase(0, "g-ada", "--certify").path("erased").asBoolean()).isTrue();
         assertThat(runi.run("secrets", "list", "--herd", herd, "--json").exits(0).json().toString())
                 .doesNotContain("erasure.");
+    }
+
+    @Test
+    void formerVersionsPseudonymsAndLoggedValuesAreFound() throws Exception {
+        PostgresServer server = PostgresServer.shared();
+        start("erase-versions", "[grants]\nhosts = [\"localhost:" + server.port() + "\"]\n");
+        runi.write("ca.pem", server.ca());
+        secret("database", PostgresServer.PASSWORD);
+        secret("names", "0123456789abcdef0123456789abcdef");
+        server.execute(
+                "CREATE TABLE club_source (id int PRIMARY KEY, email text, name text)",
+                "INSERT INTO club_source VALUES (1, 'old@club.org', 'Lovelace'), (2, 'bob@club.org', 'Babbage')");
+        UnaryOperator<String> bound =
+                it ->
+                        it.replace("SERVER", server.address(""))
+                                .replace("DB", server.address("club"))
+                                .replace(
+                                        "LOGIN",
+                                        "user=\"postgres\", secrets=[\"database\"], ca=\"ca.pem\"");
+        String load =
+                bound.apply(
+                        """
+                          @source("DB_source", contract="Member", name="in", LOGIN)
+                          @sink("DB_history", mode="history", schema="create", reveal=["email", "name"], LOGIN)
+                          @step("mask", from="in", columns=["email", "name"], key="names")
+                          @sink("DB_masked", from="mask", mode="replace", schema="create", LOGIN)
+                          @dlq("json://rejected.json")
+                        """);
+        run(load);
+        server.execute(
+                "UPDATE club_source SET email = 'new@club.org' WHERE id = 1",
+                "INSERT INTO club_source VALUES (-4711, 'eve@club.org', 'Eve')");
+        run(load);
+        String header = "@herd(\"" + herd + "\")\n@contract(\"Rows.java\")\nScenario: ";
+        runi.write(
+                "copy.dsl",
+                header
+                        + bound.apply(
+                                """
+                                Copy
+                                  @task("sql", query="create table club_copy as select id, email from club_masked", on="SERVER", reads="DB_masked", writes="DB_copy", LOGIN)
+                                """));
+        runi.write(
+                "read.dsl",
+                header
+                        + bound.apply(
+                                """
+                                Read
+                                  @source("DB_copy", contract="Copy", LOGIN)
+                                  @step("select", columns="id")
+                                  @sink("csv://ids.csv")
+                                """));
+        runi.run("run", "--scenario", "copy.dsl").exits(0);
+        runi.run("run", "--scenario", "read.dsl").exits(0);
+        Path log = runi.write("reports/a.log", "old@club.org new@club.org Lovelace bob@club.org");
+
+        JsonNode plan =
+                runi.run(
+                                "compliance",
+                                "erase",
+                                "new@club.org",
+                                "--request",
+                                "--json",
+                                "--herd",
+                                herd)
+                        .json();
+        assertThat(rows(plan.path("places"), "dataset"))
+                .contains("source 1", "history 2", "masked 1", "copy 1");
+        Matcher remedy =
+                Pattern.compile("'runi (quarantine discard [^']+)'")
+                        .matcher(plan.path("unsearched").toString());
+        assertThat(remedy.find()).as("%s", plan).isTrue();
+        runi.run(remedy.group(1).split(" ", -1)).exits(0);
+        JsonNode certificate = approve(plan);
+
+        assertThat(root.resolve("rejected.json"))
+                .content()
+                .contains("violations")
+                .doesNotContain("-4711");
+        assertThat(certificate.path("left").toString()).doesNotContain("quarantine");
+        assertThat(server.query("SELECT email FROM club_history")).containsExactly("bob@club.org");
+        assertThat(log).hasContent("************ ************ ******** bob@club.org");
+        assertThat(certificate.toString()).doesNotContain("@club.org", "Lovelace");
+
+        secret("names", "fedcba9876543210fedcba9876543210");
+        assertThat(erase(1, "new@club.org", "--certify").path("unsearched").toString())
+                .containsPattern("club_copy[^}]*another value of the secret 'names'");
     }
 
     @Test

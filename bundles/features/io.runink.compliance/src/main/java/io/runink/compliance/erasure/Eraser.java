@@ -39,8 +39,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -122,8 +124,9 @@ final class Eraser {
             commit();
             SubjectValueSearch search =
                     new SubjectValueSearch(context, datasets, key, all.readers());
-            PersonalValues words = search.words();
-            unchanged.addAll(new TextGaps(context, datasets, all, key).ofApproval());
+            Map<String, String> unread = new TreeMap<>();
+            PersonalValues words = search.words(all, unread);
+            unchanged.addAll(new TextGaps(context, datasets, all, key).ofApproval(unread));
             SubjectRows rows = find();
             // This comes first, because only the rows show which runs have read the person.
             deleted(

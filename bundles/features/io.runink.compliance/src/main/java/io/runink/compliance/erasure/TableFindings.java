@@ -63,8 +63,15 @@ record TableFindings(Map<Table, Result> results, boolean erased) {
                     Searches.Method.EVERY_FORM,
                     table.keys().stream().map(ErasureWork.Key::column).toList());
         } else {
+            if (!table.gap().isEmpty()) {
+                searches.supersede(table.dataset().uri());
+            }
             searches.failed(
-                    table.by(), table.node(), "its key columns may not identify all of its rows");
+                    table.by(),
+                    table.node(),
+                    table.gap().isEmpty()
+                            ? "its key columns may not identify all of its rows"
+                            : table.gap());
         }
         if (result.rows() > 0) {
             rows.locations().add(location(rows, table, result));
