@@ -11,6 +11,7 @@ import io.runink.api.run.RunRecord;
 import io.runink.compliance.file.RowRedactor;
 import io.runink.compliance.pipeline.EarlierRuns;
 import io.runink.compliance.pipeline.PipelineRun;
+import io.runink.compliance.proof.Searches;
 import io.runink.service.ServiceError;
 import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
@@ -48,8 +49,8 @@ record BucketRows(RejectedRows rows, String herd) {
 
     private record Directories(String herd, String pattern) {}
 
-    void find(SubjectLocations locations, Map<String, String> unsearched) throws IOException {
-        unsearched.putAll(visit((run, copy) -> rows.find(run, copy, locations)));
+    void find(SubjectLocations locations, Searches searches) throws IOException {
+        visit((run, copy) -> rows.find(run, copy, locations)).forEach(searches::doubted);
     }
 
     /** Blanks the rows in the buckets. Call before the home's copies are erased. */

@@ -12,6 +12,7 @@ import io.runink.api.slice.RepairedSources;
 import io.runink.api.slice.Repairs;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
+import io.runink.compliance.proof.Searches;
 import io.runink.json.Json;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.RowTracking;
@@ -25,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,14 +34,14 @@ import java.util.function.Supplier;
  * Finds the rows to which a replay has given the person's key. Their source has another key, and
  * their outputs may mask it.
  *
- * @param unsearched receives the outputs whose keys remain unknown, with the reasons
+ * @param searches receives the outputs whose keys remain unknown
  */
 record CorrectedKeys(
         ServiceContext context,
         Supplier<RowTracking> tracking,
         Supplier<Sealer> sealer,
         SubjectKey key,
-        Map<String, String> unsearched) {
+        Searches searches) {
 
     /**
      * Returns the positions of those rows in a source; none unless the run is a replay.
@@ -135,7 +135,7 @@ record CorrectedKeys(
                         tracking.get()
                                 .track(context.caller(), by.run(), by.dag())
                                 .files(sink.name());
-                written.forEach(it -> unsearched.put(DatasetName.of(it).uri(), why));
+                written.forEach(it -> searches.doubted(DatasetName.of(it).uri(), why));
             }
         }
     }

@@ -24,6 +24,7 @@ import io.runink.compliance.pipeline.RunInputs;
 import io.runink.compliance.pipeline.RunKeys;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.Searches;
 import io.runink.service.preview.RowSearch;
 import io.runink.service.provenance.Erasure;
 import io.runink.service.quarantine.QuarantineService;
@@ -315,10 +316,7 @@ record RejectedRows(
      * followed from a source that has changed.
      */
     void find(
-            String herd,
-            List<PipelineRun> searched,
-            SubjectLocations locations,
-            Map<String, String> unsearched)
+            String herd, List<PipelineRun> searched, SubjectLocations locations, Searches searches)
             throws IOException {
         Path folder = FileKind.QUARANTINE.in(context.kernel().home());
         Map<String, Path> files = new TreeMap<>();
@@ -329,15 +327,16 @@ record RejectedRows(
             }
         }
         ErasureResponder.runs(folder).forEach(it -> files.put(it, folder.resolve(it + ENDING)));
-        new BucketRows(this, herd).find(locations, unsearched);
+        new BucketRows(this, herd).find(locations, searches);
         HerdRuns runs = runs(herd);
         for (Map.Entry<String, Path> queue : files.entrySet()) {
             RunRecord run = runs.find(queue.getKey());
             String dataset = DatasetName.of(queue.getValue()).uri();
             if (run == null) {
-                unsearched.put(dataset, "the record of its run has expired; delete the file");
+                searches.doubted(dataset, "the record of its run has expired; delete the file");
             } else if (runs.included(run.run())) {
-                find(run, queue.getValue(), locations).ifPresent(it -> unsearched.put(dataset, it));
+                find(run, queue.getValue(), locations)
+                        .ifPresent(it -> searches.doubted(dataset, it));
             }
         }
     }

@@ -196,9 +196,7 @@ final class SubjectRows {
             if (locations.all().isEmpty() && key.column().isEmpty()) {
                 all.forEach(it -> search.inOtherColumns(it).forEach(searches::failedElsewhere));
             }
-            Map<String, String> unread = new TreeMap<>();
-            rejected.find(herd, all, locations, unread);
-            unread.forEach(searches::doubted);
+            rejected.find(herd, all, locations, searches);
             searches.examined(Searches.REJECTED_ROWS);
             Stream.concat(all.stream(), pipelines.earlier().stream()).forEach(this::examineQueue);
             EarlierRuns.open(context, herd).forEach(searches::unreached);
@@ -215,9 +213,9 @@ final class SubjectRows {
     }
 
     private void find(PipelineRun by, RunInputs inputs) throws IOException {
-        Map<String, String> uncorrected = new TreeMap<>();
+
         CorrectedKeys corrected =
-                new CorrectedKeys(context, datasets.tracking(), queues.sealer(), key, uncorrected);
+                new CorrectedKeys(context, datasets.tracking(), queues.sealer(), key, searches);
         Set<Node> opaque = new HashSet<>();
         List<Node.Source> withPerson = new ArrayList<>();
         List<Node.Sink> undeclared =
@@ -240,7 +238,7 @@ final class SubjectRows {
                 locations.loaded(by, inputs.files(by, source));
             }
         }
-        uncorrected.forEach(searches::doubted);
+
         Optional<List<Path>> changed = inputs.changed(by);
         for (Node.Sink sink : by.sinks().toList()) {
             if (EarlierRuns.personal(by.dag())) {

@@ -27,6 +27,10 @@ record TextGaps(
     private static final String AGAIN =
             "request the erasure again before the source rows are deleted";
 
+    private static final String REPEATED =
+            "an erasure missed a renamed column or could not read a table, and its repetition"
+                    + " found those values only if the source still had them";
+
     /** Returns the gaps that an approval would have now, by source. */
     Map<String, String> current() {
         return current(pipelines.list());
@@ -36,11 +40,7 @@ record TextGaps(
         return new AbsentColumns(context, datasets).in(some, it -> !key.excludes(it));
     }
 
-    List<Erasure.Left> ofApproval() {
-        return ofApproval(Map.of());
-    }
-
-    /** Also has the tables whose values the approval could not read, with the reasons. */
+    /** Returns the gaps of an approval, given the tables whose values it could not read. */
     List<Erasure.Left> ofApproval(Map<String, String> unread) {
         return Stream.concat(current().entrySet().stream(), unread.entrySet().stream())
                 .map(it -> Erasure.Left.unsearched(it.getKey(), it.getValue() + "; then " + AGAIN))
@@ -78,14 +78,6 @@ record TextGaps(
                 .filter(it -> it.why().contains(AGAIN) && !unresolved.contains(it.dataset()))
                 .map(it -> "text with values of " + it.dataset())
                 .distinct()
-                .collect(
-                        Collectors.toMap(
-                                it -> it,
-                                _ ->
-                                        "an erasure missed a renamed column or could not read a"
-                                                + " table,"
-                                                + " and its repetition found those values only"
-                                                + " if the source"
-                                                + " still had them"));
+                .collect(Collectors.toMap(it -> it, _ -> REPEATED));
     }
 }
