@@ -63,7 +63,7 @@ record PrintedOutput(ServiceContext context, VisiblePipelines pipelines) {
                 ? Map.of(
                         DatasetName.of(directory()).uri(),
                         "steps may have printed personal values, and an approved erasure finds"
-                                + " only those that source files still have"
+                                + " only those that the sources still have"
                                 + (pipelines.herds().stream().anyMatch(this::strict)
                                         ? OVERWRITES
                                         : ""))

@@ -220,11 +220,6 @@ record SubjectValueSearch(
         }
     }
 
-    /** Returns the digests of the values in files that only this person has. */
-    PersonalValues words() {
-        return words((_, _) -> Map.of());
-    }
-
     /**
      * Returns the digests of the values in files and tables that only this person has. All rows are
      * compared.

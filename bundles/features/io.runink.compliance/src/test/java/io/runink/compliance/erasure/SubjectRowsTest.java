@@ -158,7 +158,10 @@ final class SubjectRowsTest {
         assertThat(inputs(all, List.of(row)).changed(all.getFirst())).isEmpty();
 
         // A scan of the missing file would fail, so none is started.
-        assertThat(new SubjectValueSearch(context, bench.datasets(), ADA, all).words().columns())
+        assertThat(
+                        new SubjectValueSearch(context, bench.datasets(), ADA, all)
+                                .words(all(all), new TreeMap<>())
+                                .columns())
                 .isEmpty();
         assertThat(bench.scans).isEmpty();
     }
