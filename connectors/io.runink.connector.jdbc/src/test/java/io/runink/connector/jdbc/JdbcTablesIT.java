@@ -606,15 +606,15 @@ final class JdbcTablesIT {
     @Test
     void erasureSelectsARowAgainByItsText() throws Exception {
         SERVER.execute(
-                "CREATE TABLE reread (id int, at datetime(6), name text)",
-                "INSERT INTO reread VALUES (1, '2026-01-01 01:02:03.5', NULL), (1, '2020-01-01', 'b'), (2, '2026-01-01 01:02:03.5', 'c')");
+                "CREATE TABLE versions_read (id int, at datetime(6), name text)",
+                "INSERT INTO versions_read VALUES (1, '2026-01-01 01:02:03.5', NULL), (1, '2020-01-01', 'b'), (2, '2026-01-01 01:02:03.5', 'c')");
         var columns = Datasets.contract("id int32", "at string", "name string").fields();
         KeyValue one = new KeyValue(columns.getFirst(), "1", false);
         for (Datasets it : Datasets.BOTH) {
             ErasingConnector connector = (ErasingConnector) it.connector();
             List<List<String>> read = new ArrayList<>();
             ReadableRows rows =
-                    connector.selecting(it.sink("reread", "erase"), List.of(List.of(one)));
+                    connector.selecting(it.sink("versions_read", "erase"), List.of(List.of(one)));
             rows.read(columns, read::add);
             rows.readOthers(columns, read::add);
             assertThat(read).extracting(List::getLast).containsExactly("", "b", "c");
@@ -623,7 +623,8 @@ final class JdbcTablesIT {
             assertThat(
                             connector
                                     .selecting(
-                                            it.sink("reread", "erase"), List.of(List.of(one, at)))
+                                            it.sink("versions_read", "erase"),
+                                            List.of(List.of(one, at)))
                                     .count()
                                     .rows())
                     .isOne();
