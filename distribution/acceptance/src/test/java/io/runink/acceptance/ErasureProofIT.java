@@ -26,6 +26,9 @@ final class ErasureProofIT {
                 @Contract(id = "proof-count", version = "1.0.0")
                 @Label(name = "personal-data", value = "none")
                 record Count(String country, Long users) {}
+
+                @Contract(id = "proof-note", version = "1.0.0")
+                record Note(String note) {}
             }
             """;
     private static final String USERS = "@source(\"DB_users\", contract=\"User\", LOGIN)\n";
@@ -42,9 +45,15 @@ final class ErasureProofIT {
         herd = TestHerd.in(root).inThreads().grant("hosts", "localhost:" + server.port()).apply();
         herd.secret("database", PostgresServer.PASSWORD);
         herd.runi().write("Rows.java", CONTRACTS);
+        herd.runi().write("notes.sql", "SELECT email AS note FROM proof_source");
         server.execute(
                 "CREATE TABLE proof_source (id text PRIMARY KEY, email text, country text)",
                 "INSERT INTO proof_source VALUES ('u-ada', 'ada@example.org', 'NO'), ('u-bob', 'bob@example.org', 'NO')");
+        // This query runs before its table has a record.
+        run(
+                "Notes",
+                "@source(\"SERVER\", query=\"notes.sql\", contract=\"Note\", LOGIN)\n@sink(\"csv://notes.csv\")\n");
+        run("Copy", "@source(\"csv://notes.csv\", contract=\"Note\")\n@sink(\"csv://copy.csv\")\n");
         run(
                 "Load",
                 """
@@ -132,6 +141,8 @@ final class ErasureProofIT {
                         "mart none",
                         "report none",
                         "addresses.csv none",
+                        "notes.csv none",
+                        "copy.csv none",
                         "Mailing none");
         String task = "task:" + herd.name() + "/Mailing";
         assertThat(first.path("remedies").path(task).asText()).startsWith("runi compliance attest");
@@ -140,6 +151,9 @@ final class ErasureProofIT {
                 .hasSize(3);
 
         herd.runi().run("refresh", "--herd", herd.name()).exits(0);
+        Files.delete(root.resolve("notes.csv"));
+        assertThat(evidence(certify())).contains("copy.csv none");
+        Files.delete(root.resolve("copy.csv"));
         assertThat(attest(erasure, "task:other/Mailing", "dropped").exits(3).err())
                 .contains("RNK-COMPLIANCE-013");
         assertThat(attest(erasure, task, "u-ada is gone").exits(3).err())
@@ -181,5 +195,14 @@ final class ErasureProofIT {
         assertThat(evidence(certify())).contains("Mailing none");
         run("Mailing", declaredCopy("mailing", "users"));
         assertThat(certify().path("erased").asBoolean()).isTrue();
+
+        // The first recorded run of a task may append to rows that are much older.
+        server.execute("CREATE TABLE proof_log AS TABLE proof_users");
+        run(
+                "Log",
+                COPY.formatted(
+                        "INSERT INTO proof_log TABLE proof_users",
+                        "reads=\"DB_users\", writes=\"DB_log\", "));
+        assertThat(evidence(certify())).contains("log none");
     }
 }

@@ -99,8 +99,12 @@ public final class TaskUse {
         String herd = run.pipeline().herd();
         DatasetId id = DatasetId.undeclared(herd, scenario());
         boolean declares = !task.values(TaskNode.WRITES).isEmpty() || !parts.isEmpty();
-        if (task.name().equals(READ_ONLY)
-                || (declares && !(finished && run.records().find(id).isPresent()))) {
+        // The outputs of earlier partitions would have no layer.
+        boolean withdraws =
+                finished
+                        && task.values(TaskNode.WRITES).stream().allMatch(it -> run.named(it).all())
+                        && run.records().find(id).isPresent();
+        if (task.name().equals(READ_ONLY) || (declares && !withdraws)) {
             return Optional.empty();
         }
         Content.Kind kind = declares ? Content.Kind.LISTED : Content.Kind.ASSUMED;

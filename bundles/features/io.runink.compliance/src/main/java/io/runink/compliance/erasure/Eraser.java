@@ -20,6 +20,7 @@ import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.compliance.proof.Coverage;
+import io.runink.compliance.proof.KeyInNames;
 import io.runink.dataset.Dataset;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.preview.RowSearch;

@@ -18,6 +18,7 @@ import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.UnreadChanges;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.compliance.proof.Coverage;
+import io.runink.compliance.proof.KeyInNames;
 import io.runink.compliance.proof.Proof;
 import io.runink.compliance.proof.Searches;
 import io.runink.compliance.report.Decisions;
@@ -201,7 +202,7 @@ public record ErasurePlanner(
                 UnreadChanges.of(context, all, key, it -> suppresses(requests, it, key));
         (query.certify() ? text.unresolved(erasures(key)) : text.current())
                 .forEach(rows.searches()::failedElsewhere);
-        changes.gaps().forEach(rows.searches()::unreached);
+        changes.gaps().forEach(rows.searches()::blocked);
         new KeyInNames(context, key, rows.searches()).inRunRecords(person.herd());
         SearchOutcome outcome = rows.outcome(finished(key));
         Map<String, String> assumed = assumed(rows.datasets(), all);

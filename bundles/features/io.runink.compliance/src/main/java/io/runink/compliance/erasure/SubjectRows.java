@@ -18,6 +18,7 @@ import io.runink.compliance.pipeline.RunLabels;
 import io.runink.compliance.pipeline.SourceFormat;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
+import io.runink.compliance.proof.KeyInNames;
 import io.runink.compliance.proof.Proof;
 import io.runink.compliance.proof.Searches;
 import io.runink.service.compliance.ErasurePlan;
@@ -179,7 +180,7 @@ final class SubjectRows {
         var rejected = new RejectedRows(context, queues, person, positions, pipelines);
         try {
             rejected.queryOtherNodes(herd, all, gaps);
-            gaps.nodes().forEach(searches::unreached);
+            gaps.nodes().forEach(searches::blocked);
             gaps.files().forEach(searches::failedElsewhere);
             searches.examined(Searches.OTHER_NODES);
             RunInputs inputs = RunInputs.of(context, datasets.erasures(), all, before);
@@ -194,12 +195,12 @@ final class SubjectRows {
             }
             positions.addAll(sources.findInOthers(pipelines));
             if (locations.all().isEmpty() && key.column().isEmpty()) {
-                all.forEach(it -> search.inOtherColumns(it).forEach(searches::failedElsewhere));
+                all.forEach(it -> search.inOtherColumns(it).forEach(searches::blocked));
             }
             rejected.find(herd, all, locations, searches);
             searches.examined(Searches.REJECTED_ROWS);
             Stream.concat(all.stream(), pipelines.earlier().stream()).forEach(this::examineQueue);
-            EarlierRuns.open(context, herd).forEach(searches::unreached);
+            EarlierRuns.open(context, herd).forEach(searches::blocked);
             searches.examined(Searches.OPEN_RUNS);
             earlier.unrecorded().forEach(searches::doubted);
             new KeyInNames(context, key, searches).inDirectories(pipelines);
@@ -251,8 +252,10 @@ final class SubjectRows {
                 searchOutput(by, sink, "it has personal data that its contract does not declare");
             } else if (untraced(by, sink, inputs, changed, opaque).isEmpty()) {
                 traced(by, sink);
-            } else if (gone(by, sink)) {
-                searches.completed(by, sink, Searches.Method.GONE, List.of());
+            } else {
+                Searches.Method method =
+                        gone(by, sink) ? Searches.Method.GONE : Searches.Method.NONE;
+                searches.completed(by, sink, method, List.of());
             }
         }
     }

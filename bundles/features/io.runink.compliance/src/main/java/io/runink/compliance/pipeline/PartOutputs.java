@@ -42,14 +42,13 @@ public final class PartOutputs {
      * A table, with the pipeline that last wrote it.
      *
      * @param blind whether a part wrote it without reporting any input
-     * @param replaced whether that run has replaced all of its rows
      */
-    public record Table(
-            DatasetName name, String herd, String pipeline, boolean blind, boolean replaced) {}
+    public record Table(DatasetName name, String herd, String pipeline, boolean blind) {}
 
     private final Schemes schemes;
     private final PartCopies copies;
     private final Map<String, Table> tables = new TreeMap<>();
+    private final Map<String, Boolean> replaced = new HashMap<>();
     private final Map<String, String> unknown = new TreeMap<>();
 
     /** The latest run without a record that read each dataset. Its herd is unknown. */
@@ -150,14 +149,9 @@ public final class PartOutputs {
         Table before = tables.get(uri);
         boolean blind = part.inputs().isEmpty() || (before != null && before.blind());
         DatasetName name = DatasetName.of(uri).orElse(new DatasetName("", uri));
-        tables.put(
-                uri,
-                new Table(
-                        name,
-                        run.herd(),
-                        run.scenario(),
-                        blind,
-                        part.written().orElseThrow().replaced()));
+        tables.put(uri, new Table(name, run.herd(), run.scenario(), blind));
+        replaced.put(
+                DatasetOverlap.identity(uri, schemes), part.written().orElseThrow().replaced());
     }
 
     private void readUnrecorded(KernelInfo kernel, String run) {
@@ -176,11 +170,7 @@ public final class PartOutputs {
 
     /** Returns whether the latest part that has written a table has replaced it. */
     public boolean replaces(String uri) {
-        String identity = DatasetOverlap.identity(uri, schemes);
-        return tables.entrySet().stream()
-                .anyMatch(it ->
-                        it.getValue().replaced()
-                                && DatasetOverlap.identity(it.getKey(), schemes).equals(identity));
+        return replaced.getOrDefault(DatasetOverlap.identity(uri, schemes), false);
     }
 
     /** Returns the table that has a URI from {@link #copies}. */

@@ -1,9 +1,12 @@
 package io.runink.compliance.proof;
 
 import io.runink.api.error.PlainText;
+import io.runink.api.lineage.DatasetName;
 import io.runink.compliance.file.PersonalValues;
+import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.VisiblePipelines;
 import io.runink.service.compliance.ComplianceError;
+import io.runink.service.preview.BucketQueues;
 import io.runink.service.provenance.Erasure;
 import io.runink.servicekit.context.ServiceContext;
 import io.runink.servicekit.history.StoredDatasets;
@@ -30,6 +33,7 @@ public record Attestations(ServiceContext context, VisiblePipelines pipelines, E
                                 .in(erasure.herd())
                                 .map(Item::place)
                                 .anyMatch(place::equals)
+                        || pipelines.readers().stream().anyMatch(it -> uses(it, place))
                         || Findings.file(place).filter(Files::exists).isPresent();
         if (!known) {
             throw ComplianceError.BAD_ATTESTATION.exception(
@@ -40,6 +44,15 @@ public record Attestations(ServiceContext context, VisiblePipelines pipelines, E
                             + "'",
                     "copy the command that 'runi compliance erase - --certify' prints");
         }
+    }
+
+    /** The result of a task has no record, nor do the single files of a queue in a bucket. */
+    private boolean uses(PipelineRun by, String place) {
+        return by.ends().anyMatch(it -> by.dataset(context, it).uri().equals(place))
+                || BucketQueues.directory(by.run())
+                        .flatMap(DatasetName::of)
+                        .filter(it -> place.startsWith(it.namespace() + "/"))
+                        .isPresent();
     }
 
     /**

@@ -25,7 +25,7 @@ final class Attested implements Evidence {
         Findings findings = times.findings();
         boolean refuted =
                 record == null
-                        ? findings.temporary(item.place())
+                        ? findings.blocked(item.place())
                                 || findings.searches().rows().stream()
                                         .anyMatch(it ->
                                                 it.erasable() && it.place().equals(item.place()))

@@ -5,6 +5,7 @@ import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.Layer;
 import io.runink.service.compliance.SignedReport;
 import io.runink.service.provenance.Erasure;
+import io.runink.servicekit.history.StoredDatasets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Determines since when datasets have had no data of an erased person. Not thread-safe. */
 final class CleanTimes {
@@ -24,7 +27,7 @@ final class CleanTimes {
     private final SearchExtent searches;
     private final Predicate<Item> notPersonal;
     private final Suppressing suppressing;
-    private final RecentWrites writes;
+    private @Nullable Map<DatasetId, List<StoredDatasets.Write>> writes;
     private final Map<DatasetId, Optional<List<CleanSince>>> known = new HashMap<>();
 
     /**
@@ -38,7 +41,6 @@ final class CleanTimes {
         this.searches = searches;
         this.notPersonal = notPersonal;
         this.suppressing = new Suppressing(findings);
-        this.writes = new RecentWrites(findings, erasure);
     }
 
     Erasure erasure() {
@@ -92,8 +94,15 @@ final class CleanTimes {
      * @param keyed whether the suppression of the key suffices for inputs that Runink writes
      */
     boolean unaffectedSince(DatasetRecord record, Layer layer, Instant time, boolean keyed) {
-        return !layer.until().isAfter(time)
-                || scope.inputs(record, layer).stream()
+        if (!layer.until().isAfter(time)) {
+            return true;
+        }
+        // The rows that a task returns can come from anywhere.
+        boolean known = scope.byTask(layer) || !PersonalDatasets.hasUnlistedInputs(layer);
+        List<DatasetRecord> inputs = scope.inputs(record, layer);
+        return known
+                && !inputs.isEmpty()
+                && inputs.stream()
                         .filter(it -> !it.id().equals(record.id()))
                         .filter(it -> !(keyed && suppresses(layer, it)))
                         .allMatch(it ->
@@ -150,7 +159,16 @@ final class CleanTimes {
                 : Optional.empty();
     }
 
-    List<RecentWrites.Write> writes(DatasetRecord record) {
-        return writes.of(record.id());
+    /**
+     * Returns the writes since the erasure, oldest first. An expired run can only delay a proof.
+     */
+    List<StoredDatasets.Write> writes(DatasetRecord record) {
+        if (writes == null) {
+            writes =
+                    StoredDatasets.writesSince(findings.context(), erasure.herd(), erasure.asked())
+                            .stream()
+                            .collect(Collectors.groupingBy(it -> it.rows().dataset().id()));
+        }
+        return writes.getOrDefault(record.id(), List.of());
     }
 }

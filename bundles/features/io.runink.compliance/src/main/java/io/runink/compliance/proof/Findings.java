@@ -38,6 +38,9 @@ final class Findings {
     private final List<Searches.Failure> failures;
     private final PersonalDatasets scope;
     private final Map<DatasetId, Predicate<String>> places = new HashMap<>();
+    private final Map<DatasetId, List<Searches.Failure>> ownFailures = new HashMap<>();
+    private final Map<DatasetId, List<Searches.Rows>> ownRows = new HashMap<>();
+    private final Map<String, Optional<Path>> paths = new HashMap<>();
 
     Findings(
             ServiceContext context,
@@ -61,11 +64,9 @@ final class Findings {
                 searches.failures().stream()
                         .filter(it -> !it.ofDataset() || !excluded.getOrDefault(it.place(), false))
                         .collect(Collectors.toCollection(ArrayList::new));
-        new PersonalDatasets(context, records, herd, others, _ -> false)
-                .unrecorded(pipelines.parts())
-                .forEach((uri, why) ->
-                        failures.add(
-                                new Searches.Failure(uri, why, Searches.Subject.DATASET, null)));
+        PersonalDatasets recorded =
+                new PersonalDatasets(context, records, herd, others, _ -> false);
+        failures.addAll(new UnlistedCopies(context, searches, records, recorded).in(pipelines));
         this.scope =
                 new PersonalDatasets(
                         context,
@@ -130,22 +131,30 @@ final class Findings {
     }
 
     List<Searches.Failure> failures(DatasetRecord record) {
-        return failures.stream()
-                .filter(it -> it.ofDataset() && concerns(record, it.dataset(), it.place()))
-                .toList();
+        return ownFailures.computeIfAbsent(
+                record.id(),
+                _ ->
+                        failures.stream()
+                                .filter(it ->
+                                        it.ofDataset()
+                                                && concerns(record, it.dataset(), it.place()))
+                                .toList());
     }
 
     List<Searches.Rows> rows(DatasetRecord record) {
-        return searches.rows().stream()
-                .filter(it -> concerns(record, it.dataset(), it.place()))
-                .toList();
+        return ownRows.computeIfAbsent(
+                record.id(),
+                _ ->
+                        searches.rows().stream()
+                                .filter(it -> concerns(record, it.dataset(), it.place()))
+                                .toList());
     }
 
-    /** Returns whether a place could not be searched only for the time being. */
-    boolean temporary(String place) {
+    /** Returns whether a place has a failure that no attestation can resolve. */
+    boolean blocked(String place) {
         return failures.stream()
-                .anyMatch(it ->
-                        it.subject() == Searches.Subject.TEMPORARY && it.place().equals(place));
+                .anyMatch(
+                        it -> it.subject() == Searches.Subject.BLOCKED && it.place().equals(place));
     }
 
     /** Returns whether a run has written an item since the first search began. */
@@ -192,7 +201,9 @@ final class Findings {
             return names::contains;
         }
         Predicate<Path> files = DatasetOverlap.matcher(record.uri());
-        return it -> names.contains(it) || file(it).filter(files).isPresent();
+        return it ->
+                names.contains(it)
+                        || paths.computeIfAbsent(it, Findings::file).filter(files).isPresent();
     }
 
     static Optional<Path> file(String place) {

@@ -1,4 +1,4 @@
-package io.runink.compliance.erasure;
+package io.runink.compliance.proof;
 
 import io.runink.api.dag.DatasetFiles;
 import io.runink.api.dag.Node;
@@ -13,7 +13,6 @@ import io.runink.compliance.pipeline.LegalHolds;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.SubjectKey;
 import io.runink.compliance.pipeline.VisiblePipelines;
-import io.runink.compliance.proof.Searches;
 import io.runink.service.run.RunFilter;
 import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
@@ -25,10 +24,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Searches the names of directories and files for the key. An erasure changes neither. */
-record KeyInNames(ServiceContext context, SubjectKey key, Searches searches) {
+public record KeyInNames(ServiceContext context, SubjectKey key, Searches searches) {
 
     /** Searches the partition directories of outputs. */
-    void inDirectories(VisiblePipelines pipelines) {
+    public void inDirectories(VisiblePipelines pipelines) {
         LegalHolds holds = new LegalHolds(context, pipelines.list());
         pipelines.versions().forEach(by -> by.sinks().forEach(it -> inDirectories(by, it, holds)));
     }
@@ -48,7 +47,7 @@ record KeyInNames(ServiceContext context, SubjectKey key, Searches searches) {
                     && DatasetFiles.of(Path.of(dataset.name(), "**")).stream()
                             .filter(it -> RecordedNames.decoded(it.toString()).contains(name))
                             .anyMatch(it -> holds.reason(by, sink, DatasetName.of(it)).isEmpty())) {
-                searches.failedElsewhere(
+                searches.blocked(
                         dataset.uri(),
                         "the name of its directory '" + column + "=KEY' has the key; delete it");
             }
@@ -56,7 +55,7 @@ record KeyInNames(ServiceContext context, SubjectKey key, Searches searches) {
     }
 
     /** Searches the names of the files that runs have read. It reads the whole history. */
-    void inRunRecords(String herd) {
+    public void inRunRecords(String herd) {
         RunFilter runs = RunFilter.ALL.where(it -> herd.isEmpty() || it.herd().equals(herd));
         RecordedNames.gaps(key.value(), new PastRuns(context).select(runs), this::indexed)
                 .forEach(searches::failedElsewhere);

@@ -11,14 +11,19 @@ import io.runink.compliance.pipeline.PassedKeys;
 import io.runink.compliance.pipeline.PipelineRun;
 import io.runink.compliance.pipeline.RunLabels;
 import io.runink.dataset.Content;
+import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.Layer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,9 +42,17 @@ final class NotPersonal implements Evidence {
         this.exempted = exempted;
     }
 
-    /** The records lack marks that were added later, so the pipeline is analyzed too. */
+    /**
+     * The records lack marks that were added later, so the pipeline is analyzed too.
+     *
+     * @param others tests whether an input has this evidence
+     */
     static Optional<NotPersonal> of(
-            Item item, Findings findings, RunLabels labels, PassedKeys passed) {
+            Item item,
+            Findings findings,
+            RunLabels labels,
+            PassedKeys passed,
+            Predicate<Item> others) {
         DatasetRecord record = item.record();
         Layer layer = item.layer();
         PersonalDatasets scope = findings.scope();
@@ -64,12 +77,16 @@ final class NotPersonal implements Evidence {
             proven =
                     !sinks.isEmpty()
                             && record.layers().stream().noneMatch(scope::mayBePersonal)
-                            && inputs.stream().allMatch(it -> analyzed(it, scope));
+                            && described(inputs, scope, others);
             for (Map.Entry<PipelineRun, Node.Sink> it : sinks) {
                 PipelineRun by = it.getKey();
                 DatasetName output = by.dataset(findings.context(), it.getValue());
                 proven &=
-                        sourcesAreDescribed(by, it.getValue(), !inputs.isEmpty(), exempted)
+                        sourcesAreDescribed(
+                                        by,
+                                        it.getValue(),
+                                        !inputs.isEmpty() || !findings.failures(record).isEmpty(),
+                                        exempted)
                                 && anonymous(labels.of(by), it.getValue(), exempted)
                                 && passed.undeclared(by, output).findAny().isEmpty();
             }
@@ -77,11 +94,27 @@ final class NotPersonal implements Evidence {
         return proven ? Optional.of(new NotPersonal(item, exempted)) : Optional.empty();
     }
 
-    /** A task may have put personal data into any column. */
-    private static boolean analyzed(DatasetRecord input, PersonalDatasets scope) {
-        return input.layers().stream()
-                .allMatch(
-                        it -> !scope.byTask(it) && scope.content(it).kind() == Content.Kind.LISTED);
+    /** A task or an unmarked copy, however far upstream, may have put personal data anywhere. */
+    private static boolean described(
+            List<DatasetRecord> inputs, PersonalDatasets scope, Predicate<Item> notPersonal) {
+        Deque<DatasetRecord> open = new ArrayDeque<>(inputs);
+        Set<DatasetId> seen = new HashSet<>();
+        while (!open.isEmpty()) {
+            DatasetRecord input = open.pop();
+            for (Item item : seen.add(input.id()) ? Item.of(input) : List.<Item>of()) {
+                Layer layer = item.layer();
+                if (layer == null || notPersonal.test(item)) {
+                    continue;
+                }
+                if (scope.byTask(layer)
+                        || scope.content(layer).kind() != Content.Kind.LISTED
+                        || !scope.mayBePersonal(layer)) {
+                    return false;
+                }
+                open.addAll(scope.inputs(input, layer));
+            }
+        }
+        return true;
     }
 
     /** The columns of a query or a task are computed, so only its contract can describe them. */

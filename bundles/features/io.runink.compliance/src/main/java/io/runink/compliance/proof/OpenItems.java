@@ -4,7 +4,6 @@ import io.runink.api.dag.Node;
 import io.runink.api.dag.TaskNode;
 import io.runink.dataset.Content;
 import io.runink.dataset.Dataset;
-import io.runink.dataset.DatasetId;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DeletingWrites;
 import io.runink.dataset.ErasureChanges;
@@ -15,9 +14,12 @@ import io.runink.service.compliance.SignedReport;
 import io.runink.service.provenance.Erasure;
 import io.runink.servicekit.context.ServiceContext;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,14 +31,16 @@ public final class OpenItems {
     private final Findings findings;
     private final PersonalDatasets scope;
     private final List<Erasure> erasures;
-    private final List<Item> items;
+    private final Set<Item> items;
+    private final Map<Item, Boolean> rebuildable = new HashMap<>();
+    private final Map<Item, Boolean> stale = new HashMap<>();
 
     OpenItems(SearchExtent extent, List<Erasure> erasures, List<Item> items) {
         this.extent = extent;
         this.findings = extent.findings();
         this.scope = findings.scope();
         this.erasures = erasures;
-        this.items = items;
+        this.items = new LinkedHashSet<>(items);
     }
 
     /** Returns the pipelines whose outputs are unknown, and that no user has attested. */
@@ -107,7 +111,7 @@ public final class OpenItems {
                         .flatMap(it -> findings.records().find(it).stream())
                         .anyMatch(it -> it.dataset().part().equals(Dataset.QUERY));
         if (queried) {
-            return "the query of '" + layer.pipeline() + "' may have copied personal data to it";
+            return PersonalDatasets.queriedBy(layer.pipeline());
         }
         return scope.byTask(layer)
                 ? PersonalDatasets.copiedBy(layer.pipeline())
@@ -123,8 +127,7 @@ public final class OpenItems {
             if (record != null
                     && layer != null
                     && !record.dataset().undeclared()
-                    && (scope.byTask(layer)
-                            || (layer.periods().all() && rebuildable(item, new HashSet<>())))) {
+                    && (scope.byTask(layer) || (layer.periods().all() && rebuildable(item)))) {
                 all.add(record.dataset());
             }
         }
@@ -132,26 +135,25 @@ public final class OpenItems {
     }
 
     /** Returns whether running its pipeline, after those of its inputs, would prove an item. */
-    private boolean rebuildable(Item item, Set<DatasetId> downstream) {
+    private boolean rebuildable(Item item) {
         DatasetRecord record = item.record();
         Layer layer = item.layer();
-        if (record == null
-                || layer == null
-                || !Rebuilt.eligible(item, scope)
-                || findings.doubted(record)
-                || !replaced(record, layer)
-                || !downstream.add(record.id())) {
-            return false;
+        // An item counts as unsuitable while it is examined, which ends cycles.
+        if (rebuildable.putIfAbsent(item, false) == null
+                && record != null
+                && layer != null
+                && Rebuilt.eligible(item, scope)
+                && !findings.doubted(record)
+                && replaced(record, layer)) {
+            List<DatasetRecord> inputs = scope.inputs(record, layer);
+            rebuildable.put(
+                    item,
+                    !inputs.isEmpty() && inputs.stream().allMatch(it -> becomesClean(layer, it)));
         }
-        List<DatasetRecord> inputs = scope.inputs(record, layer);
-        boolean result =
-                !inputs.isEmpty()
-                        && inputs.stream().allMatch(it -> becomesClean(layer, it, downstream));
-        downstream.remove(record.id());
-        return result;
+        return rebuildable.getOrDefault(item, false);
     }
 
-    private boolean becomesClean(Layer reader, DatasetRecord input, Set<DatasetId> downstream) {
+    private boolean becomesClean(Layer reader, DatasetRecord input) {
         Suppressing suppressing = new Suppressing(findings);
         if (input.layers().isEmpty() || Suppressing.readsChanges(reader, input)) {
             return suppressing.onlyNamesOutputs(input) || suppressing.test(reader, input);
@@ -161,7 +163,7 @@ public final class OpenItems {
                         .allMatch(it ->
                                 !items.contains(it)
                                         || extent.complete(it).isPresent()
-                                        || rebuildable(it, downstream));
+                                        || rebuildable(it));
     }
 
     /** Returns whether the next run of a layer's writer removes all of its rows. */
@@ -198,7 +200,7 @@ public final class OpenItems {
             boolean gap = !reasons(item).isEmpty() || missing().contains(item.place());
             if (erasure != null
                     && gap
-                    && !findings.temporary(item.place())
+                    && !findings.blocked(item.place())
                     && !findings.writtenMeanwhile(item)) {
                 // An attestation covers all layers of a dataset.
                 String command = remedy(item, erasure);
@@ -212,18 +214,42 @@ public final class OpenItems {
     }
 
     private String remedy(Item item, Erasure erasure) {
-        DatasetRecord record = item.record();
-        Layer layer = item.layer();
-        // A refresh runs what the approval has outdated, and then the readers of that.
-        boolean outdated =
-                record != null
-                        && layer != null
-                        && layer.periods().all()
-                        && (!ErasureChanges.periods(record, erasure.id()).isEmpty()
-                                || layer.from().isAfter(erasure.asked()));
-        return outdated && rebuildable(item, new HashSet<>())
+        return stale(item, erasure)
                 ? "runi refresh --herd " + erasure.herd()
                 : "runi compliance attest '%s' --erasure %s --reason TEXT"
                         .formatted(item.place().replace("'", "'\\''"), erasure.id());
+    }
+
+    /** Returns whether a refresh would run the writer of an item, and could prove it. */
+    private boolean stale(Item item, Erasure erasure) {
+        DatasetRecord record = item.record();
+        Layer layer = item.layer();
+        if (stale.putIfAbsent(item, false) == null
+                && record != null
+                && layer != null
+                && layer.periods().all()
+                && rebuildable(item)) {
+            boolean outdated =
+                    !ErasureChanges.periods(record, erasure.id()).isEmpty()
+                            && layer.until().isBefore(Objects.requireNonNull(erasure.finished()));
+            stale.put(
+                    item,
+                    outdated
+                            || scope.inputs(record, layer).stream()
+                                    .flatMap(it -> Item.of(it).stream())
+                                    .anyMatch(it ->
+                                            items.contains(it)
+                                                    ? stale(it, erasure)
+                                                    : rebuiltAfter(it, layer)));
+        }
+        return stale.getOrDefault(item, false);
+    }
+
+    /** An input that was searched may be written all the time, and is no reason for a refresh. */
+    private boolean rebuiltAfter(Item input, Layer reader) {
+        Layer layer = input.layer();
+        return layer != null
+                && layer.from().isAfter(reader.from())
+                && extent.complete(input).isEmpty();
     }
 }

@@ -47,6 +47,8 @@ public final class PersonalDatasets {
     private final boolean alone;
     private final Set<DatasetId> otherKinds;
     private final Map<DatasetId, DatasetRecord> personal = new TreeMap<>();
+    private final Map<List<Object>, List<DatasetRecord>> inputs = new HashMap<>();
+    private final Map<String, Optional<String>> endpoints = new HashMap<>();
 
     /**
      * Follows the records of all herds.
@@ -126,7 +128,7 @@ public final class PersonalDatasets {
 
     private boolean derives(DatasetRecord record) {
         return record.inAnyVersion().layers().stream()
-                .anyMatch(it -> !inputs(record, it).isEmpty());
+                .anyMatch(it -> !knownInputs(record, it).isEmpty());
     }
 
     Content content(Layer layer) {
@@ -148,6 +150,10 @@ public final class PersonalDatasets {
 
     /** Returns the datasets with personal data from which a layer may derive. */
     List<DatasetRecord> inputs(DatasetRecord record, Layer layer) {
+        return inputs.computeIfAbsent(List.of(record.id(), layer), _ -> knownInputs(record, layer));
+    }
+
+    private List<DatasetRecord> knownInputs(DatasetRecord record, Layer layer) {
         String herd = record.id().herd();
         Predicate<String> server = servers(record, layer).orElse(null);
         Stream<DatasetRecord> reachable =
@@ -155,8 +161,15 @@ public final class PersonalDatasets {
                         ? Stream.empty()
                         : personal.values().stream()
                                 .filter(it ->
-                                        it.id().herd().equals(herd) && !it.dataset().undeclared())
-                                .filter(it -> !writtenOnlyBy(it, layer.pipeline()))
+                                        !it.dataset().undeclared()
+                                                && !it.id().name().equals(record.id().name()))
+                                .filter(it ->
+                                        it.id().herd().equals(herd) || herds.test(it.id().herd()))
+
+                                // A part would have reported another part as its input.
+                                .filter(it ->
+                                        !TaskUse.isPart(layer)
+                                                || !writtenOnlyBy(it, layer.pipeline()))
                                 .filter(it -> server(it).filter(server).isPresent());
         // To its readers, the output of another herd is a source.
         Stream<DatasetRecord> listed =
@@ -199,8 +212,9 @@ public final class PersonalDatasets {
                                         run -> run.inputs().contains(DatasetId.server(herd, it))));
     }
 
-    private static Optional<String> server(DatasetRecord record) {
-        return RemoteUri.parse(record.uri()).map(RemoteUri::endpoint);
+    private Optional<String> server(DatasetRecord record) {
+        return endpoints.computeIfAbsent(
+                record.uri(), it -> RemoteUri.parse(it).map(RemoteUri::endpoint));
     }
 
     /** Returns whether a dataset consists of local files, of which none remains on any node. */
@@ -290,5 +304,9 @@ public final class PersonalDatasets {
 
     static String copiedBy(String task) {
         return "the task of '" + task + "' may have copied personal data to it";
+    }
+
+    static String queriedBy(String pipeline) {
+        return "the query of '" + pipeline + "' may have copied personal data to it";
     }
 }

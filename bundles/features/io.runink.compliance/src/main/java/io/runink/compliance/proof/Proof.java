@@ -70,8 +70,15 @@ public final class Proof {
     }
 
     private Optional<NotPersonal> notPersonal(Item item) {
-        return notPersonal.computeIfAbsent(
-                item, _ -> NotPersonal.of(item, findings, labels, passed));
+        // An item counts as personal while it is examined, which ends cycles.
+        Optional<NotPersonal> result = notPersonal.putIfAbsent(item, Optional.empty());
+        if (result == null) {
+            result =
+                    NotPersonal.of(
+                            item, findings, labels, passed, it -> notPersonal(it).isPresent());
+            notPersonal.put(item, result);
+        }
+        return result;
     }
 
     private Optional<Evidence> evidence(Item item) {

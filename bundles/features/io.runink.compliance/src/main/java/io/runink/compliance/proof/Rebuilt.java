@@ -6,6 +6,7 @@ import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetWrite;
 import io.runink.dataset.Layer;
 import io.runink.dataset.Periods;
+import io.runink.servicekit.history.StoredDatasets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,9 +43,10 @@ final class Rebuilt implements Evidence {
         if (ready == null) {
             return Optional.empty();
         }
-        // If a reader declares personal data, others may have written rows that have no layer.
+        // Rows without a layer may precede those of a task, or of a table that a reader marks.
         boolean recent =
                 !layer.inputs().contains(record.id())
+                        && !scope.byTask(layer)
                         && !scope.declaredPersonal(record)
                         && ready.stream().allMatch(it -> it.precedes(layer, layer.from()));
         return rewritten(record, layer, ready, times)
@@ -73,7 +75,7 @@ final class Rebuilt implements Evidence {
         PersonalDatasets scope = times.findings().scope();
         Periods open = layer.periods();
         CleanSince done = null;
-        for (RecentWrites.Write write : times.writes(record)) {
+        for (StoredDatasets.Write write : times.writes(record)) {
             DatasetWrite rows = write.rows();
             if (!rows.inputs().stream()
                     .allMatch(it ->

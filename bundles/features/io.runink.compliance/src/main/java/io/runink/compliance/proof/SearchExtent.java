@@ -64,7 +64,8 @@ final class SearchExtent {
                                     .noneMatch(it -> it.place().equals(item.place())));
         }
         if (!findings.failures(record).isEmpty()) {
-            return Optional.empty();
+            return Optional.of(ABSENT)
+                    .filter(_ -> scope.absent(record) && !findings.doubted(record));
         }
         Layer layer = item.layer();
         List<Searches.Result> results = findings.searches().results(record.id());
@@ -105,7 +106,7 @@ final class SearchExtent {
 
     private static boolean writes(Searches.Method method) {
         return switch (method) {
-            case OWN_KEY, TRACE, GONE, QUEUE -> true;
+            case OWN_KEY, TRACE, GONE, QUEUE, NONE -> true;
             case KEY, EVERY_FORM, OUTPUTS -> false;
         };
     }
@@ -116,7 +117,7 @@ final class SearchExtent {
                     case OWN_KEY -> fits(record, layer, result);
                     case TRACE -> scope.inputs(record, layer).stream().allMatch(this::traceable);
                     case GONE, QUEUE -> true;
-                    case KEY, EVERY_FORM, OUTPUTS -> false;
+                    case KEY, EVERY_FORM, OUTPUTS, NONE -> false;
                 };
     }
 
@@ -180,6 +181,7 @@ final class SearchExtent {
             case GONE -> "The rows of earlier runs were replaced or deleted.";
             case OUTPUTS -> "All of its files are outputs, which have their own evidence.";
             case QUEUE -> "Its rejected rows were searched.";
+            case NONE -> throw new IllegalArgumentException("the rows were not searched");
         };
     }
 }

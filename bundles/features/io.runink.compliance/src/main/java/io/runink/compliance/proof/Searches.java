@@ -59,7 +59,10 @@ public final class Searches {
         OUTPUTS,
 
         /** It has read the rejected rows. */
-        QUEUE
+        QUEUE,
+
+        /** It could not follow the rows of one run. That matters only within the scope. */
+        NONE
     }
 
     /** A search that has reached its end. */
@@ -77,8 +80,8 @@ public final class Searches {
         CONTENT,
         PLACE,
 
-        /** It ends with a run, or when a node is started, so it cannot be attested. */
-        TEMPORARY
+        /** The key was found, or the obstacle is temporary, so it cannot be attested. */
+        BLOCKED
     }
 
     /**
@@ -181,9 +184,9 @@ public final class Searches {
         failures.add(new Failure(place, why, Subject.PLACE, null));
     }
 
-    /** Records that a node or a run could not be searched at this time. */
-    public void unreached(String place, String why) {
-        failures.add(new Failure(place, why, Subject.TEMPORARY, null));
+    /** Records a match of the key outside rows, or a node or run that cannot be searched now. */
+    public void blocked(String place, String why) {
+        failures.add(new Failure(place, why, Subject.BLOCKED, null));
     }
 
     /** Withdraws the failures for a table, because its connector has searched all of it. */

@@ -143,6 +143,56 @@ final class HistoryImport {
         return editor.records();
     }
 
+    /** Returns the writes of single runs, oldest first, without applying them. */
+    List<StoredDatasets.Write> writes(Stream<RunRecord> runs, DatasetRecords records) {
+        Map<List<Object>, List<DatasetWrite>> sinks = new HashMap<>();
+        List<StoredDatasets.Write> all = new ArrayList<>();
+        runs.forEach(run -> {
+            RunRecord.Span span = run.span();
+            Instant until = span == null ? null : span.until();
+            boolean completed = until != null && run.status() == RunStatus.COMPLETED;
+            Instant from = span == null ? run.started() : span.from();
+            writes(run, records, sinks)
+                    .forEach(it ->
+                            all.add(
+                                    new StoredDatasets.Write(
+                                            it, from, until == null ? from : until, completed)));
+        });
+        all.sort(Comparator.comparing(StoredDatasets.Write::until));
+        return all;
+    }
+
+    private List<DatasetWrite> writes(
+            RunRecord record, DatasetRecords records, Map<List<Object>, List<DatasetWrite>> sinks) {
+        RunDefinition run = RunDefinition.of(record).orElse(null);
+        Dag compiled = run == null ? null : dag(run.dag()).orElse(null);
+        if (run == null || compiled == null) {
+            return List.of();
+        }
+        PipelineUse pipeline = pipeline(run, compiled);
+        RunUse use = new RunUse(pipeline, run.bindings(), records, _ -> "");
+        RunUse.Extent extent = new RunUse.Extent(run.replay(), _ -> false, Set.of(), _ -> true);
+        List<DatasetWrite> ofSinks =
+                sinks.computeIfAbsent(
+                        List.of(pipeline, run.partition(), run.replay()),
+                        _ ->
+                                use.dag()
+                                        .nodes(Node.Sink.class)
+                                        .flatMap(it -> use.write(it, extent).stream())
+                                        .toList());
+        Stream<DatasetWrite> ofTask =
+                TaskNode.of(use.dag())
+                        .filter(it -> !run.bindings().replaced().containsKey(it.node()))
+                        .stream()
+                        .flatMap(it ->
+                                new TaskUse(use, it, parts(record.run()))
+                                                .writes(
+                                                        part -> part.run().equals(record.run()),
+                                                        true)
+                                                .stream());
+        return Stream.concat(ofSinks.stream(), ofTask).toList();
+    }
+
     private Set<String> losing(Dag dag, Predicate<String> rejecting) {
         return LostChanges.retained(dag)
                 ? Set.of()

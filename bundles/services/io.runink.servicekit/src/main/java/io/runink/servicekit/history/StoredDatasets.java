@@ -2,10 +2,15 @@ package io.runink.servicekit.history;
 
 import io.runink.api.barn.Barn;
 import io.runink.api.barn.BarnImage;
+import io.runink.api.run.RunRecord;
 import io.runink.dataset.Content;
 import io.runink.dataset.DatasetRecord;
 import io.runink.dataset.DatasetRecords;
 import io.runink.dataset.DatasetUpdate;
+import io.runink.dataset.DatasetWrite;
+import io.runink.service.run.RunFilter;
+import io.runink.service.run.RunPurpose;
+import io.runink.servicekit.context.PastRuns;
 import io.runink.servicekit.context.ServiceContext;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +29,29 @@ public final class StoredDatasets {
     /** A second import would be harmless, but would take as long as the first. */
     private static final Object IMPORT = new Object();
 
+    /**
+     * A write of one run.
+     *
+     * @param completed whether its {@link DatasetWrite#rewrite} is known to have taken effect
+     */
+    public record Write(DatasetWrite rows, Instant from, Instant until, boolean completed) {}
+
     private StoredDatasets() {}
+
+    /**
+     * Returns the writes of the retained runs that began after a time, oldest first. A layer has
+     * only its first and last write, so only these show when each partition was first rebuilt.
+     */
+    public static List<Write> writesSince(ServiceContext context, String herd, Instant time) {
+        Stream<RunRecord> runs =
+                new PastRuns(context)
+                        .select(RunFilter.ALL.withoutInternal().where(it -> it.herd().equals(herd)))
+                        .filter(it ->
+                                it.status().ended()
+                                        && RunPurpose.of(it) != RunPurpose.TRIAL
+                                        && it.started().isAfter(time));
+        return new HistoryImport(context).writes(runs, read(context));
+    }
 
     /**
      * Returns the records. The first call after an upgrade imports the earlier runs. While a
