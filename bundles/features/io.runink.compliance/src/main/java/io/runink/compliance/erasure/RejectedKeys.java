@@ -85,7 +85,7 @@ final class RejectedKeys {
 
     /**
      * Returns whether a row may describe the person without showing a key. A key that is null in
-     * the source identifies nobody, as in a table.
+     * the source identifies no one, as in a table.
      */
     boolean hidden(JsonRow row) {
         JsonRow values = row.member("record");

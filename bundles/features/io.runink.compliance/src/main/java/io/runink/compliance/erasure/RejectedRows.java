@@ -395,7 +395,7 @@ record RejectedRows(
 
     /**
      * Matches the rows to blank, unless they are held: the person's, by their key or their position
-     * in the input, and those that may be the person's and that nobody needs anymore.
+     * in the input, and those that may be the person's and that are no longer needed.
      */
     Predicate<JsonRow> wanted(RunRecord run) throws IOException {
         RejectedKeys keys = new RejectedKeys(search, inherited, run);
