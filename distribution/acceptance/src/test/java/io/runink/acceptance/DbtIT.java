@@ -229,8 +229,9 @@ final class DbtIT {
     }
 
     private static void assertAnErasureCoversModelsAndMessages(String failed) throws Exception {
-        // As with a database source, the erasure cannot learn the values that dbt has quoted.
+        // Neither the source nor its table still has the value that dbt has quoted.
         runi.write("customers.csv", "id,email\n");
+        server.execute("UPDATE raw.customers SET email = 'new@example.org' WHERE id = 1");
         assertThat(erase()).contains("mart.contacts", "the output and artifacts of 'Model'");
         assertThat(runi.run("runs", "logs", failed).out()).contains(EMAIL);
         assertThat(herd.run("datasets", "status").out())
