@@ -109,7 +109,11 @@ public final class OpenItems {
         boolean queried =
                 layer.inputs().stream()
                         .flatMap(it -> findings.records().find(it).stream())
-                        .anyMatch(it -> it.dataset().part().equals(Dataset.QUERY));
+                        .filter(it ->
+                                it.id().herd().equals(record.id().herd())
+                                        && it.dataset().part().equals(Dataset.QUERY))
+                        .flatMap(it -> it.readers().stream())
+                        .anyMatch(it -> it.pipeline().equals(layer.pipeline()));
         if (queried) {
             return PersonalDatasets.queriedBy(layer.pipeline());
         }

@@ -176,8 +176,19 @@ public final class PersonalDatasets {
                 layer.inputs().stream()
                         .filter(it ->
                                 it.herd().equals(herd) || !contains(new DatasetId(herd, it.name())))
+                        .filter(it -> isInput(it, herd, layer.pipeline()))
                         .flatMap(it -> Stream.ofNullable(personal.get(it)));
         return Stream.concat(listed, reachable).distinct().toList();
+    }
+
+    /** A query overlaps all tables of its database, but only its own pipeline receives its rows. */
+    boolean isInput(DatasetId dataset, String herd, String pipeline) {
+        DatasetRecord record = personal.get(dataset);
+        return record != null
+                && (!record.dataset().part().equals(Dataset.QUERY)
+                        || (dataset.herd().equals(herd)
+                                && record.readers().stream()
+                                        .anyMatch(it -> it.pipeline().equals(pipeline))));
     }
 
     private static boolean writtenOnlyBy(DatasetRecord record, String pipeline) {

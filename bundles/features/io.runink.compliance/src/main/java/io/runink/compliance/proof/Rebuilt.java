@@ -80,7 +80,7 @@ final class Rebuilt implements Evidence {
             if (!rows.inputs().stream()
                     .allMatch(it ->
                             layer.inputs().contains(it)
-                                    || !(scope.contains(it)
+                                    || !(scope.isInput(it, record.id().herd(), rows.pipeline())
                                             || it.equals(DatasetId.any(it.herd()))))) {
                 // Another version or pipeline has written rows from an input that was not examined.
                 open = layer.periods();
