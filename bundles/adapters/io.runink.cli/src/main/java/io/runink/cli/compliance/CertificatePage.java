@@ -5,7 +5,7 @@ import io.runink.service.compliance.ErasurePlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Renders the result of a certification as one HTML page, which needs no other file. */
@@ -41,7 +41,7 @@ final class CertificatePage {
                     DatasetEvidence.Kind.IMPERSONAL,
                             "No column derives from personal data or from a key of a person.",
                     DatasetEvidence.Kind.ATTESTED,
-                            "A second user has confirmed the given reason."
+                            "The named user has confirmed the given reason."
                                     + " Runink has not checked it.",
                     DatasetEvidence.Kind.NONE, "It may still have data of the person.");
 
@@ -101,8 +101,10 @@ final class CertificatePage {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Person, as a keyed digest", plan.subject());
         facts.put("Compared columns", String.join(", ", plan.compared()));
-        facts.put("Examined at", Objects.toString(plan.examined(), ""));
-        facts.put("Datasets are recorded since", Objects.toString(plan.recordsSince(), ""));
+        facts.put("Examined at", ReportScreen.minute(plan.examined()));
+        facts.put(
+                "Datasets are recorded since",
+                Optional.ofNullable(plan.recordsSince()).map(ReportScreen::minute).orElse(""));
         facts.put("Signing key", plan.evidence().signatures().getFirst().keyid());
         html.append("<dl>\n");
         facts.forEach((name, value) -> {
